@@ -54,22 +54,20 @@ final class DefectFaults {
         yield rounds(3 * nodes.size());
       }
       case COMPACTION_IGNORES_TOMBSTONE, COMPACTION_RENUMBERS -> Showing.without(times(10));
-      // Results are on their way for so long that the member is taken for gone.
+      // The messages of each node in turn take so long that members at work are taken for gone.
       case NO_PRODUCER_EPOCH -> {
-        add(
-            new Fault.LinkFault(
-                "",
-                at(BEGIN),
-                times(5),
-                "role:node",
-                "role:node",
-                Direction.OUT,
-                Effect.latency(silence.dividedBy(3))));
-        yield rounds(7);
+        Duration next = BEGIN;
+        Duration lasting = times(3).dividedBy(2);
+        Effect late = Effect.latency(silence);
+        for (String node : nodes) {
+          add(new Fault.LinkFault("", at(next), lasting, node, "role:node", Direction.OUT, late));
+          next = next.plus(lasting).plus(silence);
+        }
+        yield new Showing(round, next, ROUNDS);
       }
       // Disks are slow, so that many results are without their position when the nodes die.
       case OFFSET_COMMIT_SEPARATE -> {
-        Trouble slow = new Trouble(false, false, false, silence.dividedBy(8));
+        Trouble slow = new Trouble(false, false, false, silence.dividedBy(2));
         nodes.forEach(node -> add(new Fault.Disk("", at(BEGIN), times(3), node, slow)));
         nodes.forEach(node -> add(new Fault.Kill("", at(BEGIN.plus(silence)), RESTART, node)));
         yield rounds(5);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The coordinator of the group that processes all input partitions: the leader of the partition
  * with the results. It gives each partition to one member. Whenever members or partitions change, a
- * new generation begins, and what is still sent of an earlier one is ignored.
+ * new generation begins. A partition changes hands when the member that works on it asks again, or
+ * has been silent for too long; what that member still sends of it is then ignored.
  *
  * <p>Results and the position in the input are committed in one batch, whose sequence is the
  * position. So there are no results without it, and whoever leads next finds it in the log.
@@ -32,7 +33,12 @@ final class Group {
   /** Which member has which partition. */
   private final Map<String, String> owners = new TreeMap<>();
 
+  /** Who was last told to process each partition, and may still be at work on it. */
+  private final Map<String, Grant> grants = new TreeMap<>();
+
   private long generation;
+
+  private record Grant(String member, long generation) {}
 
   /** When a member was last heard, and in which of its lives. */
   private record Heard(String life, long at) {}
@@ -57,10 +63,13 @@ final class Group {
     members.values().removeIf(heard -> now - heard.at > longest);
     String life = message.text("life");
     Heard before = members.put(member, new Heard(life, now));
-    rebalance(before != null && !before.life.equals(life));
+    // A member that was taken for gone may have results on their way, as may an earlier life.
+    rebalance(before == null || !before.life.equals(life));
+    grants.values().removeIf(to -> to.member.equals(member) || !members.containsKey(to.member));
     List<Object> mine = new ArrayList<>();
     owners.forEach((partition, owner) -> {
-      if (owner.equals(member)) {
+      if (owner.equals(member) && !grants.containsKey(partition)) {
+        grants.put(partition, new Grant(member, generation));
         Map<String, Object> one = new TreeMap<>();
         one.put("name", partition);
         one.put("position", position(partition));
@@ -98,9 +107,13 @@ final class Group {
     }
   }
 
-  /** The generation of this epoch, in which no other node has coordinated; 0 if there is none. */
-  private long current() {
-    return generation > replica.epoch() * ROOM ? generation : 0;
+  /**
+   * The generation that may commit results of a partition; 0 if there is none. It must be of this
+   * epoch, in which no other node has coordinated.
+   */
+  private long current(String partition) {
+    Grant grant = grants.get(partition);
+    return grant != null && grant.generation > replica.epoch() * ROOM ? grant.generation : 0;
   }
 
   /** The next offset to process, after all that this leader has taken. */
@@ -115,7 +128,8 @@ final class Group {
       return;
     }
     long by = message.integer("generation");
-    String producer = PRODUCER + message.text("input");
+    String input = message.text("input");
+    String producer = PRODUCER + input;
     long next = message.integer("next");
     Batch newest = replica.log.newest(producer);
     long call = message.integer("call");
@@ -126,7 +140,7 @@ final class Group {
     if (newest != null && newest.session() == by && newest.sequence() >= next) {
       // The same message, twice; the second may come after later ones.
       leader.whenCommitted(newest.end(), answer);
-    } else if (replica.settings.defect().isCurrent(by, current())) {
+    } else if (replica.settings.defect().isCurrent(by, current(input))) {
       commit(new Batch(0, 0, producer, by, next, Intake.values(message)), answer);
     }
   }
