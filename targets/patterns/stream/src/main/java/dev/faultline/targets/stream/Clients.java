@@ -32,7 +32,8 @@ final class Clients {
       case "read" -> {
         Partition partition = partition(client, request);
         if (partition != null) {
-          done(client, request, entries(partition.reader(), request.field("value")));
+          Reader reader = partition.reader();
+          reader.whenCurrent(() -> done(client, request, entries(reader, request.field("value"))));
         }
       }
       case "records" -> {

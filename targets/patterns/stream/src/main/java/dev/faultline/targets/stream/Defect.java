@@ -17,8 +17,8 @@ enum Defect {
 
   READ_PAST_HIGH_WATER("read-past-high-water", "readers are shown what is not yet committed") {
     @Override
-    long readable(long highWater, long end) {
-      return end;
+    boolean readsCommitted() {
+      return false;
     }
   },
 
@@ -125,9 +125,9 @@ enum Defect {
     return highWater;
   }
 
-  /** Up to which offset clients can read. */
-  long readable(long highWater, long end) {
-    return highWater;
+  /** Whether clients read what is committed, rather than whatever a node has. */
+  boolean readsCommitted() {
+    return true;
   }
 
   /** Up to which offset a restarted node keeps its log. */

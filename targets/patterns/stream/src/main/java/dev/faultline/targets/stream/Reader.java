@@ -12,6 +12,7 @@ import java.util.Map;
  */
 final class Reader {
   private final Replica replica;
+  private final boolean readsCommitted;
 
   /** Reads that wait, by number. */
   private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
@@ -37,6 +38,7 @@ final class Reader {
 
   Reader(Replica replica) {
     this.replica = replica;
+    readsCommitted = replica.settings.defect().readsCommitted();
   }
 
   /**
@@ -45,7 +47,7 @@ final class Reader {
    * @param most as many are enough; the rest of a batch may follow
    */
   void read(long from, long most, Sink sink) {
-    long end = replica.settings.defect().readable(replica.highWater(), replica.log.last().offset());
+    long end = readsCommitted ? replica.highWater() : replica.log.last().offset();
     long wanted = Math.min(most, end - from);
     for (Batch batch : replica.log.after(at -> at.offset() <= from, wanted)) {
       for (int i = 0; i < batch.values().size(); i++) {
@@ -60,6 +62,10 @@ final class Reader {
 
   /** Calls back when everything can be read that is committed now; never if no leader answers. */
   void whenCurrent(Runnable then) {
+    if (!readsCommitted) {
+      then.run();
+      return;
+    }
     long longest = replica.settings.election().toNanos() * 8;
     waiting.values().removeIf(read -> replica.now() - read.since > longest);
     last++;

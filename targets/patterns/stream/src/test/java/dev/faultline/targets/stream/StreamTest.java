@@ -9,6 +9,9 @@ import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.Trials;
 import dev.faultline.harness.search.Explorer;
 import dev.faultline.harness.search.Strategy;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
 import dev.faultline.junit.SimRun;
 import dev.faultline.spec.RunSpec;
 import java.io.IOException;
@@ -16,6 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +63,22 @@ final class StreamTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       assertThat(violated(broken, seed)).as("seed %d", seed).contains(property(defect));
       assertThat(violated(correct, seed)).as("seed %d", seed).isEmpty();
+    }
+  }
+
+  @Test
+  void aReadHasAllThatWasAcknowledgedBeforeIt() {
+    Trials trials =
+        trials(request("stream").time(Duration.ofSeconds(6)).faults(List.of("partition")));
+    History history = trials.run(trials.base()).history();
+    List<Operation> appends = history.operations(op -> op.ok() && op.f().equals("append"));
+    List<Operation> reads =
+        history.operations(
+            op -> op.ok() && op.f().equals("read") && Objects.equals(op.input(), 0L));
+    assertThat(reads).hasSizeGreaterThan(5);
+    for (Operation read : reads) {
+      int before = (int) appends.stream().filter(append -> append.precedes(read)).count();
+      assertThat(JsonView.of("read", read.output()).list()).hasSizeGreaterThanOrEqualTo(before);
     }
   }
 
