@@ -41,8 +41,14 @@ final class Outbox {
     confirmed.keySet().forEach(this::send);
   }
 
-  /** A view has stored all events up to a position. */
+  /**
+   * A view has stored all events up to a position. Only news is answered: if a repeated
+   * confirmation had events sent again, each repetition would multiply the messages on their way.
+   */
   void confirm(String view, long position) {
+    if (position <= confirmed.getOrDefault(view, 0L)) {
+      return;
+    }
     confirmed.put(view, position);
     busy.remove(view);
     send(view);

@@ -3,6 +3,7 @@ package dev.faultline.targets.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.Trace;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Trials;
 import dev.faultline.harness.search.Explorer;
@@ -11,6 +12,7 @@ import dev.faultline.json.JsonView;
 import dev.faultline.junit.FaultTest;
 import dev.faultline.junit.SimRun;
 import dev.faultline.junit.SystemRun;
+import dev.faultline.node.Message;
 import dev.faultline.spec.FaultPlan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,6 +81,32 @@ final class LedgerTest {
   @EnumSource(names = {"CHECKPOINT_FIRST", "CHECKPOINT_LAST_NO_DEDUP", "DUAL_WRITE_NO_OUTBOX"})
   void withoutFaultsTheseDefectsDoNotShow(Defect defect) throws IOException {
     assertThat(run("ledger:" + defect.variant(), 1).verdict()).isEqualTo("VALID");
+  }
+
+  @Test
+  void repeatedConfirmationsDoNotMultiplyMessages() {
+    String repeats =
+        """
+        {"faults": [{"id": "f1", "do": "link", "source": "view1", "target": "writer", "direction": "both",
+          "latency": "40ms", "duplicate": 30, "from": {"at": "200ms"}, "for": "1500ms"}]}
+        """;
+    assertThat(handOvers(FaultPlan.fromJson(JsonView.parse("plan", repeats))))
+        .isBetween(1, handOvers(FaultPlan.NONE));
+  }
+
+  private static int handOvers(FaultPlan plan) {
+    Request.Builder request = Request.builder("ledger").environment("sim").seed(1L).plan(plan);
+    Trials trials = Trials.ofOwnLength(request.build());
+    int[] count = {0};
+    Trace counter =
+        new Trace() {
+          @Override
+          public void sent(long at, long id, String from, String to, Message message) {
+            count[0] += from.equals("writer") && to.equals("view1") ? 1 : 0;
+          }
+        };
+    var unused = trials.perform(trials.base(), counter);
+    return count[0];
   }
 
   @Test
