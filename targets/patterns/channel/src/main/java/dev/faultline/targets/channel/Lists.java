@@ -4,7 +4,9 @@ import dev.faultline.json.JsonView;
 import dev.faultline.node.Env;
 import dev.faultline.node.Journal;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Lists to which batches append. Each item is refused or takes effect by itself, and has a result
  * of its own: its place in the list, or null. A batch that comes again, since an end has restarted,
  * is known by its sender and number and gets the same results. Nothing is answered before whatever
- * it shows is on disk.
+ * it shows is on disk, and answers have the order of their requests.
  */
 final class Lists {
   private static final int TRIES = 5;
@@ -29,6 +31,11 @@ final class Lists {
 
   /** By sender and number. */
   private final Map<String, List<@Nullable Object>> results = new TreeMap<>();
+
+  /** Answers that wait for the disk, the oldest first. */
+  private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+  private long answered;
 
   Lists(Env env, Settings settings) {
     this.env = env;
@@ -81,8 +88,21 @@ final class Lists {
     results.put(batch.get(Batcher.BATCH).string(), places);
   }
 
-  /** Calls back when all is on disk; a disk that fails is tried again. */
+  /** Calls back when all is on disk. */
   private void whenDurable(Runnable then) {
-    journal.durable(then, () -> env.timers().after(gap, () -> whenDurable(then)));
+    waiting.add(then);
+    sync(answered + waiting.size());
+  }
+
+  /** Syncs can end in any order, and each covers those before it. One that fails is made again. */
+  private void sync(long answers) {
+    journal.durable(
+        () -> {
+          while (answered < answers) {
+            answered++;
+            waiting.remove().run();
+          }
+        },
+        () -> env.timers().after(gap, () -> sync(answers)));
   }
 }

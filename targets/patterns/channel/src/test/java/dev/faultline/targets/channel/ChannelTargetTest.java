@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,13 @@ final class ChannelTargetTest {
               case ACK_WHOLE_BATCH -> "INVALID batch.own-results";
               default -> "VALID";
             });
+  }
+
+  /** Under this load, syncs often end in another order than they began. */
+  @Test
+  void answersKeepTheOrderOfTheirRequests() throws IOException {
+    SimRun run = SimRun.of(dir, "channel:match-by-arrival").options(Map.of("load", "closed"));
+    assertThat(run.time(Duration.ofSeconds(1)).verdict()).isEqualTo("VALID");
   }
 
   @ParameterizedTest
