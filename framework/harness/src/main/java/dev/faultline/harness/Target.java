@@ -286,7 +286,12 @@ public interface Target {
    * @param length of its main phase
    * @param rate operations a second over all clients; 0 for the workload's own pace
    */
-  record Extent(Duration length, double rate) {}
+  record Extent(Duration length, double rate) {
+    /** With the rate at which about so many operations fit into the length. */
+    public static Extent of(Duration length, int operations) {
+      return new Extent(length, operations / (length.toMillis() / 1e3));
+    }
+  }
 
   /**
    * Progress once enough nodes are healed.

@@ -171,6 +171,11 @@ public final class ChannelTarget implements PatternTarget {
   }
 
   @Override
+  public Extent extent(Setup setup) {
+    return Extent.of(timing(setup).detection().multipliedBy(3), 100);
+  }
+
+  @Override
   public Liveness liveness(String clientInterface, Setup setup) {
     // Silence, one more connection, and what had been waiting; twice that.
     return new Liveness(

@@ -295,8 +295,7 @@ public final class CoordTarget implements PatternTarget {
   /** Room for four elections, as figure 8 of the paper needs; some eighty operations. */
   @Override
   public Extent extent(Setup setup) {
-    Duration length = timing(setup).detection().multipliedBy(5);
-    return new Extent(length, 80 / (length.toMillis() / 1e3));
+    return Extent.of(timing(setup).detection().multipliedBy(5), 80);
   }
 
   @Override

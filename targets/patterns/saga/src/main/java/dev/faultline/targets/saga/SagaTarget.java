@@ -153,8 +153,7 @@ public final class SagaTarget implements PatternTarget {
   /** Some thirty sagas, with time for one to be given up and undone. */
   @Override
   public Extent extent(Setup setup) {
-    Duration length = timing(setup).detection().multipliedBy(3);
-    return new Extent(length, 40 / (length.toMillis() / 1e3));
+    return Extent.of(timing(setup).detection().multipliedBy(3), 40);
   }
 
   @Override

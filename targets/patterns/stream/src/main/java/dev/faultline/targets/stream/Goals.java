@@ -1,8 +1,11 @@
 package dev.faultline.targets.stream;
 
 import dev.faultline.harness.Target.Goal;
+import dev.faultline.history.Entry;
 import dev.faultline.history.History;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Situations that a search of replicated logs should reach, where errors are likely. */
 final class Goals {
@@ -10,14 +13,24 @@ final class Goals {
 
   static List<Goal> all() {
     return List.of(
-        new Goal(
-            "leader-replaced",
-            "another node led a partition",
-            history -> reports(history, "leader") > 1),
+        new Goal("leader-replaced", "another node led a partition", Goals::leaderReplaced),
         new Goal(
             "log-truncated",
             "a node cut off what the leader did not have",
             history -> reports(history, "truncated") > 0));
+  }
+
+  private static boolean leaderReplaced(History history) {
+    Map<String, String> leaders = new TreeMap<>();
+    for (Entry.Node event : history.nodeEvents()) {
+      if (event.name().equals("leader")) {
+        String before = leaders.put(String.valueOf(event.facts().get("key")), event.node());
+        if (before != null && !before.equals(event.node())) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static long reports(History history, String event) {

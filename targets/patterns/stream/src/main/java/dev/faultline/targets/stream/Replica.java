@@ -147,9 +147,9 @@ final class Replica {
     lowWater = Math.max(lowWater, offset);
   }
 
-  /** Removes records whose key has a newer one. */
+  /** Removes records whose key has a newer one, as far as this node knows both to be committed. */
   void compact() {
-    log.compact(settings.defect().compacted(lowWater, highWater));
+    log.compact(settings.defect().compacted(Math.min(lowWater, highWater), highWater));
   }
 
   /** Everything behind a position is not in the leader's log. */

@@ -85,7 +85,8 @@ public final class StreamTarget implements PatternTarget {
               Breach.of(AGREEMENT),
               Breach.of(NO_DUPLICATE),
               Breach.of(ONE_LOG));
-      case GC_PAST_LAGGARD -> List.of(Breach.of(KEEPS_LATEST, plan));
+      // The node that lagged commits a gap where the others had committed a record.
+      case GC_PAST_LAGGARD -> List.of(Breach.of(KEEPS_LATEST, plan), Breach.of(ONE_LOG));
       case COMPACTION_IGNORES_TOMBSTONE -> List.of(Breach.of(KEEPS_LATEST, "none", "all"));
       case COMPACTION_RENUMBERS ->
           List.of(Breach.of(FAITHFUL, "none", "all"), Breach.of(KEEPS_LATEST));
@@ -113,7 +114,7 @@ public final class StreamTarget implements PatternTarget {
     return List.of(
         new Option(
             "election", "400ms", List.of(), "shortest election timeout; the longest is twice that"),
-        new Option("segment", "100", List.of(), "records after which a new segment file begins"),
+        new Option("segment", "10", List.of(), "records after which a new segment file begins"),
         new Option(
             "retention", Settings.ALL, List.of(), "committed records that are kept at least"),
         // A key that came back is seen only until it is put again.
@@ -136,10 +137,10 @@ public final class StreamTarget implements PatternTarget {
       claims.add(claim(property, "Leader: it is on disk at all replicas in sync", whole));
     }
     for (String property : List.of(KEEPS_LATEST, FAITHFUL)) {
-      claims.add(claim(property, "Log: compaction keeps the newest record of a key", Map.of()));
+      claims.add(claim(property, "Log: compaction keeps the newest record of a key", whole));
     }
     for (String property : List.of(ONCE, "processing.no-lost", "processing.no-phantom")) {
-      claims.add(claim(property, "Group: results and position are one batch", Map.of()));
+      claims.add(claim(property, "Group: results and position are one batch", whole));
     }
     return List.copyOf(claims);
   }
@@ -212,6 +213,11 @@ public final class StreamTarget implements PatternTarget {
     Duration longest = Settings.election(setup.option("election")).multipliedBy(2);
     // Twelve rounds of election, so that split votes accuse nobody.
     return new Timing(longest, longest.multipliedBy(12));
+  }
+
+  @Override
+  public Extent extent(Setup setup) {
+    return Extent.of(timing(setup).detection().multipliedBy(5), 80);
   }
 
   @Override

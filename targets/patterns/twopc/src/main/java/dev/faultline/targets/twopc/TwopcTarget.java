@@ -160,8 +160,7 @@ public final class TwopcTarget implements PatternTarget {
   /** Some hundred operations; longer schedules find no more. */
   @Override
   public Extent extent(Setup setup) {
-    Duration length = timing(setup).detection().multipliedBy(3);
-    return new Extent(length, 100 / (length.toMillis() / 1e3));
+    return Extent.of(timing(setup).detection().multipliedBy(3), 100);
   }
 
   @Override
