@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.harness.Target;
 import dev.faultline.harness.Workload;
 import dev.faultline.harness.plan.Catalog;
+import dev.faultline.harness.plan.Transports;
 import dev.faultline.spec.Claim;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +30,7 @@ final class TargetPage {
     target.claims().forEach(c -> claims.row(c.property(), under(c), c.source()));
     Table options =
         new Table(terminal, "OPTION", "DEFAULT", "VALUES", "OF", "WHAT IT SETS").joining(3);
-    options(options, target.options(), target.id());
+    options(options, Transports.withOptionsOf(target), target.id());
     Catalog.workloads().stream()
         .filter(w -> target.interfaces().contains(w.clientInterface().id()))
         .forEach(w -> options(options, w.options(), w.id()));
@@ -51,7 +52,7 @@ final class TargetPage {
         "variants",
         target.variants().stream().map(v -> Section.pair("name", v.name(), v.summary())).toList());
     map.put("claims", target.claims().stream().map(Claim::toJson).toList());
-    map.put("options", options(target.options()));
+    map.put("options", options(Transports.withOptionsOf(target)));
     return map;
   }
 

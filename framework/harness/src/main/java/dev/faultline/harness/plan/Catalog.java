@@ -5,6 +5,7 @@ import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.Reaper;
 import dev.faultline.harness.Report;
 import dev.faultline.harness.Target;
+import dev.faultline.harness.Transport;
 import dev.faultline.harness.Workload;
 import dev.faultline.spec.Nearest;
 import java.util.ArrayList;
@@ -82,6 +83,10 @@ public final class Catalog {
 
   public static List<Environment> environments() {
     return load(Environment.class, Environment::id);
+  }
+
+  static List<Transport> transports() {
+    return load(Transport.class, Transport::id);
   }
 
   public static List<Report> reports() {

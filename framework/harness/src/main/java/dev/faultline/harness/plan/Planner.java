@@ -238,7 +238,7 @@ public final class Planner {
 
   private static Deployment deployment(Target target, Setup setup) {
     try {
-      return target.deployment(setup);
+      return Transports.deployment(target, setup);
     } catch (IllegalArgumentException e) {
       throw new EnvironmentException(target.id() + ": " + e.getMessage(), e);
     }

@@ -1,0 +1,58 @@
+package dev.faultline.harness.plan;
+
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.Deployment.NodeSpec;
+import dev.faultline.harness.PatternTarget;
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Transport;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The option {@code transport}, which every pattern target has without declaring it. */
+public final class Transports {
+  private static final String OPTION = "transport";
+  private static final String DIRECT = "direct";
+
+  private Transports() {}
+
+  /** The options that a target declares, and this one if it applies. */
+  public static List<Target.Option> withOptionsOf(Target target) {
+    List<Target.Option> all = new ArrayList<>(target.options());
+    if (appliesTo(target)) {
+      List<String> ids = new ArrayList<>(List.of(DIRECT));
+      Catalog.transports().forEach(transport -> ids.add(transport.id()));
+      all.add(new Target.Option(OPTION, DIRECT, ids, "what carries messages between nodes"));
+    }
+    return all;
+  }
+
+  /** A target's own option of this name keeps its meaning. */
+  private static boolean appliesTo(Target target) {
+    return target instanceof PatternTarget
+        && target.options().stream().noneMatch(option -> option.name().equals(OPTION));
+  }
+
+  /** The nodes of a target, on the transport that was asked for. */
+  static Deployment deployment(Target target, Setup setup) {
+    Deployment direct = target.deployment(setup);
+    String id = setup.options().get(OPTION);
+    if (id == null || !appliesTo(target)) {
+      return direct;
+    }
+    return Catalog.transports().stream()
+        .filter(transport -> transport.id().equals(id))
+        .findFirst()
+        .map(by -> direct.of(direct.nodes().stream().map(node -> carried(node, by)).toList()))
+        .orElse(direct);
+  }
+
+  private static NodeSpec carried(NodeSpec node, Transport transport) {
+    if (node.launch() instanceof Deployment.Kit kit) {
+      return new NodeSpec(node.id(), node.role(), transport.carrying(kit));
+    }
+    throw new IllegalArgumentException(
+        "-o transport=%s: node %s is not on the node kit; leave the option out"
+            .formatted(transport.id(), node.id()));
+  }
+}
