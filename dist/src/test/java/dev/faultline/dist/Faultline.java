@@ -26,6 +26,12 @@ final class Faultline {
 
   static Answer run(Path dir, Map<String, String> environment, Duration within, String... args)
       throws Exception {
+    return await(start(dir, environment, args), dir, within);
+  }
+
+  /** Its output goes to the files {@code stdout} and {@code stderr} of the directory. */
+  static Process start(Path dir, Map<String, String> environment, String... args)
+      throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto"));
@@ -35,10 +41,11 @@ final class Faultline {
     ProcessBuilder builder = new ProcessBuilder(command).directory(dir.toFile());
     builder.environment().put("CLASSPATH", classPath());
     builder.environment().putAll(environment);
-    Path out = dir.resolve("stdout");
-    Path err = dir.resolve("stderr");
-    builder.redirectOutput(out.toFile()).redirectError(err.toFile());
-    Process process = builder.start();
+    builder.redirectOutput(dir.resolve("stdout").toFile());
+    return builder.redirectError(dir.resolve("stderr").toFile()).start();
+  }
+
+  static Answer await(Process process, Path dir, Duration within) throws Exception {
     try {
       assertThat(process.waitFor(within.toSeconds(), TimeUnit.SECONDS)).isTrue();
     } finally {
@@ -46,8 +53,8 @@ final class Faultline {
     }
     return new Answer(
         process.exitValue(),
-        Files.readString(out, StandardCharsets.UTF_8),
-        Files.readString(err, StandardCharsets.UTF_8));
+        Files.readString(dir.resolve("stdout"), StandardCharsets.UTF_8),
+        Files.readString(dir.resolve("stderr"), StandardCharsets.UTF_8));
   }
 
   /** The environment of a command that is to find these services, of tests, on its class path. */

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "Search many simulated runs for a broken property, and shrink what is found.%n",
       "Each simulated run, a schedule, has its own seed and faults. Every finding is "
           + "reduced to a small run that still fails, and saved under runs/ with a replay "
-          + "file for 'faultline replay'.%n"
+          + "file for 'faultline replay'. Ctrl-C ends the search, and keeps its findings.%n"
     },
     footer = "%nExit codes: 0 nothing was found, 1 a property is broken, 3 could not run.")
 final class ExploreCommand implements Callable<Integer> {
@@ -150,10 +150,16 @@ final class ExploreCommand implements Callable<Integer> {
     List<String> kinds = trials.kinds(faults);
     Campaign campaign =
         new Campaign(trials, kinds, strategy, seed, workers, part.part() - 1, part.of());
-    long start = System.nanoTime();
-    search(campaign, start);
-    double seconds = (System.nanoTime() - start) / 1e9;
-    Summary summary = campaign.summary();
+    try (Interruption interruption =
+        Interruption.polled(root.terminal(), "shrinking and saving what was found so far")) {
+      long start = System.nanoTime();
+      search(campaign, start, interruption);
+      int exit = report(trials, kinds, campaign.summary(), (System.nanoTime() - start) / 1e9);
+      return interruption.requested() ? Interruption.EXIT : exit;
+    }
+  }
+
+  private int report(Trials trials, List<String> kinds, Summary summary, double seconds) {
     Findings findings = new Findings(trials, summary);
     ExploreText text = new ExploreText(root, trials.goals());
     if (root.terminal().errIsTerminal() && !root.quiet()) {
@@ -189,7 +195,7 @@ final class ExploreCommand implements Callable<Integer> {
     return map;
   }
 
-  private void search(Campaign campaign, long start) {
+  private void search(Campaign campaign, long start, Interruption interruption) {
     long end = start + (time == null ? REAL_TIME : time).toNanos();
     AtomicLong news = new AtomicLong(start);
     campaign.run(
@@ -200,7 +206,7 @@ final class ExploreCommand implements Callable<Integer> {
           if (!root.quiet() && now - last >= NEWS_EVERY_NANOS && news.compareAndSet(last, now)) {
             tell(campaign.pulse(), (now - start) / 1e9);
           }
-          return schedules == null && now >= end;
+          return interruption.requested() || (schedules == null && now >= end);
         });
   }
 

@@ -15,19 +15,27 @@ final class Interruption implements AutoCloseable {
   private static final Duration BOUND = Duration.ofSeconds(75);
 
   private final CountDownLatch done = new CountDownLatch(1);
-  private final Thread worker = Thread.currentThread();
   private final Thread hook;
   private volatile boolean requested;
 
   Interruption(Terminal terminal) {
+    this(terminal, "stopping what was started", Thread.currentThread()::interrupt);
+  }
+
+  /** For work that asks whether an end is {@link #requested}; no thread is interrupted. */
+  static Interruption polled(Terminal terminal, String next) {
+    return new Interruption(terminal, next, () -> {});
+  }
+
+  private Interruption(Terminal terminal, String next, Runnable stop) {
     hook =
         Thread.ofPlatform()
             .name("interruption")
             .unstarted(() -> {
               requested = true;
               terminal.err().println();
-              terminal.error("interrupted; stopping what was started");
-              worker.interrupt();
+              terminal.error("interrupted; " + next);
+              stop.run();
               await();
             });
     Runtime.getRuntime().addShutdownHook(hook);
