@@ -1,8 +1,11 @@
 package dev.faultline.cli;
 
 import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.Target;
 import dev.faultline.harness.judge.Judgement;
+import dev.faultline.harness.plan.Catalog;
 import dev.faultline.harness.plan.Request;
+import dev.faultline.harness.plan.Transports;
 import dev.faultline.harness.reaper.Directories;
 import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.Progress;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,6 +52,12 @@ final class BenchThroughputCommand implements Callable<Integer> {
       paramLabel = "ID",
       description = "What the clients do; all targets must offer it. Default: register.")
   private String workload = "register";
+
+  @Option(
+      names = "-o",
+      paramLabel = "KEY=VALUE",
+      description = "An option of the workload, or of those targets that have it.")
+  private Map<String, String> options = new LinkedHashMap<>();
 
   @Option(names = "--clients", paramLabel = "N", description = "Number of clients. Default: 24.")
   private int clients = 24;
@@ -103,12 +113,27 @@ final class BenchThroughputCommand implements Callable<Integer> {
     return served * 1e9 / time.toNanos();
   }
 
+  /** All options but those that only other targets have; the planner refuses unknown ones. */
+  private Map<String, String> options(String target) {
+    Map<String, String> own = new LinkedHashMap<>(options);
+    own.keySet().removeIf(key -> !has(target, key) && targets.stream().anyMatch(t -> has(t, key)));
+    own.putIfAbsent("load", "closed");
+    return own;
+  }
+
+  private boolean has(String name, String option) {
+    Target target = Catalog.target(name.split(":", 2)[0]);
+    return Stream.of(Transports.withOptionsOf(target), Catalog.workload(workload).options())
+        .flatMap(List::stream)
+        .anyMatch(known -> known.name().equals(option));
+  }
+
   private RunResult run(String target, int round) {
     Request request =
         Request.builder(target)
             .workload(workload)
             .faults(List.of())
-            .options(Map.of("load", "closed"))
+            .options(options(target))
             .concurrency(clients)
             .time(time)
             .seed(1L + round)
