@@ -36,13 +36,16 @@ final class Snapshots {
     }
     // The account may have newer events already. A snapshot must not outlive events that it has.
     long version = account.version();
-    long balance = account.balance();
-    events.durable(() ->
-        save(
-            stored.account(),
-            account,
-            version,
-            settings.defect().savesCopy() ? balance : account.balance()));
+    Runnable copy =
+        () -> {
+          long balance = account.balance();
+          events.durable(() -> save(stored.account(), account, version, balance));
+        };
+    if (settings.defect().savesCopy()) {
+      copy.run();
+    } else {
+      env.timers().after(Settings.BEAT, copy);
+    }
   }
 
   private void save(String name, Account account, long version, long balance) {
