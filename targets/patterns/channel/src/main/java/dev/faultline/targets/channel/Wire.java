@@ -36,6 +36,9 @@ final class Wire {
   /** How often the other end had been started, as far as is known; 0 before it was heard. */
   private long peerLife;
 
+  /** Whether the other end has addressed this incarnation. */
+  private boolean known;
+
   private long connection = 1;
 
   /** Pieces that the other end has not confirmed, the oldest first. */
@@ -79,6 +82,17 @@ final class Wire {
     this.receiver = receiver;
     this.begun = begun;
     this.pause = patience.dividedBy(FIRST_TRY);
+    announce();
+  }
+
+  /**
+   * A restarted end sends an empty piece until it is known. The other end may have nothing to send,
+   * and would wait for ever for answers that the restart has lost.
+   */
+  private void announce() {
+    if (!known && env.incarnation() > 1) {
+      write(new byte[0]);
+    }
   }
 
   long peerLife() {
@@ -108,6 +122,7 @@ final class Wire {
     received = 0;
     pause = patience.dividedBy(FIRST_TRY);
     env.event("connected", "connection", connection);
+    announce();
     begun.connected(restarted);
   }
 
@@ -117,6 +132,7 @@ final class Wire {
     if (life < peerLife) {
       return;
     }
+    known |= message.integer("to") == env.incarnation();
     if (life > peerLife) {
       boolean restarted = peerLife > 0;
       peerLife = life;

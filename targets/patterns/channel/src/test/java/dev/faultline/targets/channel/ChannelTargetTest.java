@@ -107,6 +107,20 @@ final class ChannelTargetTest {
     }
   }
 
+  /** All batches that may be under way have arrived, so the sender has no reason to write. */
+  @Test
+  void aSenderThatOnlyWaitsLearnsOfARestart() throws IOException {
+    String plan =
+        """
+        {"faults": [
+          {"id": "f1", "do": "disk", "node": "receiver", "slow": "1s", "from": {"at": "1s"}, "for": "400ms"},
+          {"id": "f2", "do": "kill", "node": "receiver", "from": {"at": "1800ms"}, "for": "100ms"}]}
+        """;
+    SimRun run = SimRun.of(dir, "channel").workload("batch").options(Map.of("reads", "0"));
+    run.time(Duration.ofSeconds(5)).plan(FaultPlan.fromJson(JsonView.parse("plan", plan)));
+    assertThat(run.verdict()).isEqualTo("VALID");
+  }
+
   @FaultTest(
       target = "channel",
       environment = "local",

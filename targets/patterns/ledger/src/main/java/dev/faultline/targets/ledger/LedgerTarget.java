@@ -57,8 +57,7 @@ public final class LedgerTarget implements PatternTarget {
           case NONE -> List.of();
           case VERSION_CHECK_OUTSIDE_WRITE ->
               List.of(Breach.of(VERSIONS, "disk.slow", "all", plan));
-          case SNAPSHOT_MID_APPLY ->
-              List.of(Breach.of(STATE, "none", "disk.slow", "all", plan));
+          case SNAPSHOT_MID_APPLY -> List.of(Breach.of(STATE, "none", "disk.slow", "all", plan));
           case CHECKPOINT_FIRST, CHECKPOINT_LAST_NO_DEDUP ->
               List.of(Breach.of(FAITHFUL, "kill", "all", plan));
           case DUAL_WRITE_NO_OUTBOX ->
