@@ -7,11 +7,12 @@ import org.junit.jupiter.api.Test;
 
 /** The same nodes as processes, on this machine and in containers. */
 final class CoordProcessesTest {
+  /** The kill is last: a restart can take seconds, and a node that is down proves no partition. */
   private static final String PLAN =
       """
       {"faults": [
-        {"id": "f1", "do": "kill", "node": "$leader", "from": {"at": "2s"}, "for": "500ms"},
-        {"id": "f2", "do": "partition", "isolate": "n1", "from": {"at": "4s"}, "for": "1s"}]}
+        {"id": "f1", "do": "partition", "isolate": "n1", "from": {"at": "2s"}, "for": "1s"},
+        {"id": "f2", "do": "kill", "node": "$leader", "from": {"at": "5s"}, "for": "500ms"}]}
       """;
 
   @FaultTest(
@@ -25,6 +26,6 @@ final class CoordProcessesTest {
   @Test
   void itHoldsInContainers() throws IOException, InterruptedException {
     SystemRun.needsContainers();
-    SystemRun.of(CoordProcessesTest.class, "coord", "register").plan(PLAN).lasting(7).holds("kill");
+    SystemRun.of(CoordProcessesTest.class, "coord", "register").plan(PLAN).lasting(9).holds("kill");
   }
 }
