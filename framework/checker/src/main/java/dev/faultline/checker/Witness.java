@@ -9,11 +9,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sentence what is wrong, in one sentence
  * @param steps the few things that happened, in the order to tell them (usually of time)
+ * @param dependencies what orders the steps, if they are transactions: first the edges of a cycle,
+ *     each beginning where the one before it ends, then the edges that these rest on
  */
-public record Witness(String sentence, List<Step> steps) {
+public record Witness(String sentence, List<Step> steps, List<Dependency> dependencies) {
   public Witness {
     steps = List.copyOf(steps);
+    dependencies = List.copyOf(dependencies);
   }
+
+  /** A witness without dependencies. */
+  public Witness(String sentence, List<Step> steps) {
+    this(sentence, steps, List.of());
+  }
+
+  /**
+   * Why one transaction comes before another. The transaction of the first step is called T1, that
+   * of the second T2, and so on; the text of its step begins with that name and a colon.
+   *
+   * @param from place of the earlier one among the steps, from 0
+   * @param to place of the later one
+   * @param kind {@code ww}, {@code wr}, {@code rw}, {@code process} or {@code realtime}
+   * @param key what both used; null for {@code process} and {@code realtime}
+   * @param reason a sentence, such as {@code T1 read x = [3] and did not see T2's append of 4.}
+   * @param inCycle whether it is an edge of the cycle
+   */
+  public record Dependency(
+      int from, int to, String kind, @Nullable String key, String reason, boolean inCycle) {}
 
   /**
    * One line of a witness.
