@@ -130,7 +130,7 @@ final class ConvertCommand implements Callable<Integer> {
   private static void refuseNothing(Imported read, Format target) {
     if (read.meaning().format().transactions()) {
       throw new HistoryException(
-          "%s is known, but its transactions are not read; nothing was written"
+          "%s has sessions but no times, which other formats would add; check it as it is, nothing was written"
               .formatted(read.meaning().format().id()));
     }
     List<Operation> operations = read.history().operations();

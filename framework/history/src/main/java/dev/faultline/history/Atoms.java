@@ -6,26 +6,46 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A code for each plain value. Nearly every whole number is its own code, and needs no memory. */
+/**
+ * A code for each plain value. An int that is not negative is its own code, and needs no memory.
+ * Other whole numbers have even codes below 0, objects odd ones; no code is -1.
+ */
 final class Atoms {
-  private static final long FIRST_NUMBER = Long.MIN_VALUE + Integer.MAX_VALUE;
-
-  private final Map<@Nullable Object, Integer> places = new HashMap<>();
+  private final LongIds numbers = new LongIds();
   private final List<@Nullable Object> objects = new ArrayList<>();
+  private Map<@Nullable Object, Integer> places = new HashMap<>();
 
-  long code(@Nullable Object value) {
-    if (value instanceof Long number && number >= FIRST_NUMBER) {
-      return number;
-    }
-    Integer place = places.putIfAbsent(value, objects.size());
-    if (place == null) {
-      place = objects.size();
-      objects.add(value);
-    }
-    return Long.MIN_VALUE + place;
+  int code(long number) {
+    return number >>> 31 == 0 ? (int) number : -2 - 2 * numbers.id(number);
   }
 
-  @Nullable Object object(long code) {
-    return code >= FIRST_NUMBER ? (Object) code : objects.get((int) (code - Long.MIN_VALUE));
+  int codeOf(@Nullable Object value) {
+    if (value instanceof Long
+        || value instanceof Integer
+        || value instanceof Short
+        || value instanceof Byte) {
+      return code(((Number) value).longValue());
+    }
+    Integer place = places.get(value);
+    if (place == null) {
+      place = objects.size();
+      places.put(value, place);
+      objects.add(value);
+    }
+    return -3 - 2 * place;
+  }
+
+  @Nullable Object object(int code) {
+    if (code >= 0) {
+      return (long) code;
+    }
+    int place = (-2 - code) / 2;
+    return code % 2 == 0 ? (Object) numbers.value(place) : objects.get(place);
+  }
+
+  /** Frees the hash tables; only {@link #object} may be called afterwards. */
+  void freeze() {
+    numbers.freeze();
+    places = Map.of();
   }
 }

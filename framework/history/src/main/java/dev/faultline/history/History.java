@@ -25,9 +25,15 @@ public final class History {
   /** 0 until somebody asks. */
   private long hash;
 
+  /** Null until somebody asks. */
+  private @Nullable TransactionTable transactions;
+
   private History(@Nullable List<Entry> entries, List<Operation> operations) {
     this.entries = entries;
-    this.operations = operations instanceof OperationTable ? operations : List.copyOf(operations);
+    this.operations =
+        operations instanceof OperationTable || operations instanceof TransactionOperations
+            ? operations
+            : List.copyOf(operations);
     List<Entry> all = entries == null ? List.of() : entries;
     this.faults = only(all, Entry.Fault.class);
     this.nodeEvents = only(all, Entry.Node.class);
@@ -64,6 +70,27 @@ public final class History {
       last = invoked;
     }
     return new History(null, operations);
+  }
+
+  /**
+   * The history of a table: an operation {@code txn} for each transaction, with its session as
+   * process. Without times all operations overlap, those of one process too, so that its entries
+   * cannot be paired again.
+   */
+  public static History ofTransactions(TransactionTable table) {
+    return new History(null, new TransactionOperations(table));
+  }
+
+  TransactionTable transactions() {
+    TransactionTable known = transactions;
+    if (known == null) {
+      known =
+          operations instanceof TransactionOperations view
+              ? view.table()
+              : TransactionLoader.load(operations, true);
+      transactions = known;
+    }
+    return known;
   }
 
   /** A history written for people; see {@link HistoryText}. */

@@ -29,15 +29,25 @@ public final class TextFile {
    * is cut off or damaged.
    */
   public static InputStream open(Path file) throws IOException {
+    return opened(file, true);
+  }
+
+  /** Opens a file that is no text: it is unpacked, and nothing else is changed. */
+  public static InputStream openBinary(Path file) throws IOException {
+    return opened(file, false);
+  }
+
+  private static InputStream opened(Path file, boolean text) throws IOException {
     InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER);
     try {
       byte[] head = ahead(raw, 2);
       boolean gzip = head.length == 2 && (head[0] & 0xff) == 0x1f && (head[1] & 0xff) == 0x8b;
-      return decoded(
+      InputStream in =
           gzip
               ? new BufferedInputStream(
                   new Unpacked(String.valueOf(file.getFileName()), raw), BUFFER)
-              : raw);
+              : raw;
+      return text ? decoded(in) : in;
     } catch (IOException | RuntimeException e) {
       raw.close();
       throw e;
@@ -92,7 +102,8 @@ public final class TextFile {
   private static boolean endsLinesWithReturns(byte[] head) {
     boolean returns = false;
     for (byte b : head) {
-      if (b == '\n') {
+      // A file with a zero is binary.
+      if (b == '\n' || b == 0) {
         return false;
       }
       returns |= b == '\r';

@@ -30,58 +30,94 @@ public final class TransactionTable {
   /** What a key holds at first: nil, or the empty list. */
   public static final int NONE = -1;
 
+  /** The low bits that hold a kind beside a key, and an outcome beside a session. */
+  static final int TAG_BITS = 2;
+
+  static final int TAG = (1 << TAG_BITS) - 1;
+
   private static final Outcome[] OUTCOMES = Outcome.values();
 
-  private final Atoms atoms = new Atoms();
-  private final PairIds sessionIds = new PairIds();
-  private final PairIds keyIds = new PairIds();
-  private final PairIds valueIds = new PairIds();
-  private final PairIds listIds = new PairIds();
+  private final Atoms atoms;
+  private final LongIds sessionIds;
+  private final LongIds keyIds;
   private final boolean timed;
-  private int size;
-  private int[] ends = new int[8];
-  private int[] sessions = new int[8];
-  private byte[] outcomes = new byte[8];
-  private long[] invoked = new long[8];
-  private long[] returned = new long[8];
-  private int microOperations;
-  private byte[] kinds = new byte[16];
-  private int[] keys = new int[16];
-  private int[] values = new int[16];
-  private @Nullable String unsupported;
+  private final @Nullable String unsupported;
 
-  private TransactionTable(boolean timed) {
-    this.timed = timed;
+  // By transaction; it has two times, or none.
+  private final int[] starts;
+  private final int[] sessions;
+  private final long[] times;
+
+  // By micro-operation; a head is a key and a kind.
+  private final int[] heads;
+  private final int[] values;
+
+  // By list.
+  private final int[] prefixes;
+  private final int[] lasts;
+
+  private final int[] valueCodes;
+
+  private TransactionTable(Builder from) {
+    atoms = from.atoms;
+    sessionIds = from.sessionIds;
+    keyIds = from.keyIds;
+    timed = from.timed;
+    unsupported = from.unsupported;
+    sessions = from.sessions.drain();
+    times = Arrays.copyOf(from.times, timed ? 2 * sessions.length : 0);
+    heads = from.heads.drain();
+    values = from.values.drain();
+    starts = from.fragments.join(heads, values);
+    prefixes = from.lists.prefixes();
+    lasts = from.lists.lasts();
+    if (from.zeroIsInitial) {
+      readZeroAsInitial(keysSetToZero());
+    }
+    valueCodes = ValueIds.assign(keyIds.size(), heads, values, listHeads(prefixes), lasts);
   }
 
-  /** The transactions of a history; each has the number of its operation. */
-  public static TransactionTable of(History history) {
-    Builder table = new Builder(true);
-    for (Operation op : history.operations()) {
-      if ((op.ok() ? op.output() : op.input()) instanceof List<?> parts) {
-        for (Object part : parts) {
-          if (part instanceof List<?> three && three.size() == 3) {
-            switch (String.valueOf(three.get(0))) {
-              case "r", "read" -> table.read(three.get(1), three.get(2));
-              case "w", "write" -> table.write(three.get(1), three.get(2));
-              case "append" -> table.append(three.get(1), three.get(2));
-              default -> table.unsupported(part);
-            }
-          } else {
-            table.unsupported(part);
-          }
+  private boolean[] keysSetToZero() {
+    boolean[] written = new boolean[keyCount()];
+    int transaction = 0;
+    for (int i = 0; i < values.length; i++) {
+      if (values[i] == 0 && kind(i) == WRITE) {
+        while (end(transaction) <= i) {
+          transaction++;
         }
-      } else {
-        table.unsupported(op.f());
+        written[key(i)] |= outcome(transaction) == Outcome.OK;
       }
-      table.end(op.process(), op.outcome(), op.invoked(), op.returned());
     }
-    return table.build();
+    return written;
+  }
+
+  private void readZeroAsInitial(boolean[] except) {
+    for (int i = 0; i < values.length; i++) {
+      if (values[i] == 0 && kind(i) == READ && !except[key(i)]) {
+        values[i] = NONE;
+      }
+    }
+  }
+
+  private static int[] listHeads(int[] prefixes) {
+    int[] heads = new int[prefixes.length];
+    for (int list = 0; list < heads.length; list++) {
+      heads[list] = prefixes[list] < 0 ? ~prefixes[list] << TAG_BITS : heads[prefixes[list]];
+    }
+    return heads;
+  }
+
+  /**
+   * The transactions of a history; each has the number of its operation. A history keeps its table.
+   * Where an operation has a key of its own, a key of the table is the list of both.
+   */
+  public static TransactionTable of(History history) {
+    return history.transactions();
   }
 
   /** How many transactions there are. */
   public int size() {
-    return size;
+    return sessions.length;
   }
 
   /** Whether it is known when transactions began and ended. */
@@ -103,54 +139,62 @@ public final class TransactionTable {
   }
 
   public int valueCount() {
-    return valueIds.size();
+    return valueCodes.length;
   }
 
   public int listCount() {
-    return listIds.size();
+    return lasts.length;
   }
 
   /** One more than the greatest number of a micro-operation. */
   public int microOperationCount() {
-    return microOperations;
+    return heads.length;
   }
 
   public int session(int transaction) {
-    return sessions[transaction];
+    return sessions[transaction] >> TAG_BITS;
+  }
+
+  /** A session as the history has it. */
+  long sessionName(int session) {
+    return sessionIds.value(session);
   }
 
   /** How a transaction ended. Its reads mean something only if that is {@code OK}. */
   public Outcome outcome(int transaction) {
-    return OUTCOMES[outcomes[transaction]];
+    return OUTCOMES[sessions[transaction] & TAG];
   }
 
-  /** {@link Operation#invoked}, if the table is {@link #timed}. */
+  /** {@link Operation#invoked}; unless the table is {@link #timed}, all transactions overlap. */
   public long invoked(int transaction) {
-    return invoked[transaction];
+    return timed ? times[2 * transaction] : transaction;
   }
 
-  /** {@link Operation#returned}, if the table is {@link #timed}. */
+  /** {@link Operation#returned}. */
   public long returned(int transaction) {
-    return returned[transaction];
+    if (timed) {
+      return times[2 * transaction + 1];
+    }
+    return outcome(transaction) == Outcome.INFO ? Operation.NEVER : (long) size() + transaction;
   }
 
   /** The first micro-operation of a transaction. */
   public int start(int transaction) {
-    return transaction == 0 ? 0 : ends[transaction - 1];
+    return starts[transaction];
   }
 
   /** One more than its last micro-operation. */
   public int end(int transaction) {
-    return ends[transaction];
+    return starts[transaction + 1];
   }
 
   /** {@link #READ}, {@link #READ_LIST}, {@link #WRITE} or {@link #APPEND}. */
   public byte kind(int microOperation) {
-    return kinds[microOperation];
+    return (byte) (heads[microOperation] & TAG);
   }
 
   public int key(int microOperation) {
-    return keys[microOperation];
+    return heads[microOperation] >> TAG_BITS;
   }
 
   /** The list of a {@link #READ_LIST}; else the value, or {@link #NONE} for a nil register. */
@@ -160,22 +204,22 @@ public final class TransactionTable {
 
   /** A list without its last element: a smaller number, or {@link #NONE}. */
   public int prefix(int list) {
-    return listIds.first(list);
+    return Math.max(NONE, prefixes[list]);
   }
 
   /** The value at the end of a list. */
   public int last(int list) {
-    return (int) listIds.second(list);
+    return lasts[list];
   }
 
   /** A key as the history has it. */
   public @Nullable Object keyObject(int key) {
-    return atoms.object(keyIds.second(key));
+    return atoms.object((int) keyIds.value(key));
   }
 
   /** A value as the history has it. */
   public @Nullable Object valueObject(int value) {
-    return value == NONE ? null : atoms.object(valueIds.second(value));
+    return value == NONE ? null : atoms.object(valueCodes[value]);
   }
 
   /** A list as the history has it. */
@@ -190,83 +234,103 @@ public final class TransactionTable {
 
   /** Takes the micro-operations of a transaction, then its {@link #end}, then those of the next. */
   public static final class Builder {
-    private final TransactionTable table;
+    final Atoms atoms = new Atoms();
+    final ListTrie lists = new ListTrie();
+    private final LongIds sessionIds = new LongIds();
+    private final LongIds keyIds = new LongIds();
+    private final Fragments fragments = new Fragments();
+    private final IntColumn sessions = new IntColumn();
+    private final IntColumn heads = new IntColumn();
+    private final IntColumn values = new IntColumn();
+    private final boolean timed;
+    private long[] times = {};
+    private boolean zeroIsInitial;
+    private @Nullable String unsupported;
 
     public Builder(boolean timed) {
-      table = new TransactionTable(timed);
+      this.timed = timed;
     }
 
     /** A read of a value, a list or nil. */
     public void read(@Nullable Object key, @Nullable Object found) {
-      int k = key(key);
+      int k = key(atoms.codeOf(key));
       if (found instanceof List<?> elements) {
-        int list = NONE;
+        int list = ~k;
         for (Object element : elements) {
-          list = table.listIds.id(list, value(k, element));
+          list = lists.extend(list, atoms.codeOf(element));
         }
-        add(list == NONE ? READ : READ_LIST, k, list);
+        add(list < 0 ? READ : READ_LIST, k, Math.max(NONE, list));
       } else {
-        add(READ, k, found == null ? NONE : value(k, found));
+        add(READ, k, found == null ? NONE : atoms.codeOf(found));
       }
     }
 
     public void write(@Nullable Object key, @Nullable Object value) {
-      int k = key(key);
-      add(WRITE, k, value == null ? NONE : value(k, value));
+      add(WRITE, key(atoms.codeOf(key)), value == null ? NONE : atoms.codeOf(value));
     }
 
     public void append(@Nullable Object key, @Nullable Object element) {
-      int k = key(key);
-      add(APPEND, k, value(k, element));
+      add(APPEND, key(atoms.codeOf(key)), atoms.codeOf(element));
     }
 
-    private void unsupported(@Nullable Object what) {
-      if (table.unsupported == null) {
-        table.unsupported = "'%s' in operation %d".formatted(what, table.size);
+    /** A write or a read of a register, without boxing. */
+    public void register(boolean write, long key, long value) {
+      add(write ? WRITE : READ, key(atoms.code(key)), atoms.code(value));
+    }
+
+    /** Makes each read of 0 a read of nil, unless a committed transaction writes 0 to its key. */
+    public void zeroIsInitial() {
+      zeroIsInitial = true;
+    }
+
+    void unsupported(String what) {
+      if (unsupported == null) {
+        unsupported = "'%s' in operation %d".formatted(what, sessions.size());
       }
     }
 
-    private int key(@Nullable Object key) {
-      return table.keyIds.id(0, table.atoms.code(key));
+    int key(int code) {
+      return keyIds.id(code);
     }
 
-    private int value(int key, @Nullable Object value) {
-      return table.valueIds.id(key, table.atoms.code(value));
-    }
-
-    private void add(byte kind, int key, int value) {
-      int at = table.microOperations++;
-      if (at == table.kinds.length) {
-        table.kinds = Arrays.copyOf(table.kinds, 2 * at);
-        table.keys = Arrays.copyOf(table.keys, 2 * at);
-        table.values = Arrays.copyOf(table.values, 2 * at);
-      }
-      table.kinds[at] = kind;
-      table.keys[at] = key;
-      table.values[at] = value;
+    void add(byte kind, int key, int value) {
+      heads.add(key << TAG_BITS | kind);
+      values.add(value);
     }
 
     /** Ends the transaction whose micro-operations were given. */
     @SuppressWarnings("EnumOrdinal") // The number never leaves the table.
     public void end(long session, Outcome outcome, long invoked, long returned) {
-      int at = table.size++;
-      if (at == table.ends.length) {
-        table.ends = Arrays.copyOf(table.ends, 2 * at);
-        table.sessions = Arrays.copyOf(table.sessions, 2 * at);
-        table.outcomes = Arrays.copyOf(table.outcomes, 2 * at);
-        table.invoked = Arrays.copyOf(table.invoked, 2 * at);
-        table.returned = Arrays.copyOf(table.returned, 2 * at);
+      if (timed) {
+        int at = 2 * sessions.size();
+        if (at == times.length) {
+          times = Arrays.copyOf(times, 2 * at + 16);
+        }
+        times[at] = invoked;
+        times[at + 1] = returned;
       }
-      table.ends[at] = table.microOperations;
-      table.sessions[at] = table.sessionIds.id(0, session);
-      table.outcomes[at] = (byte) outcome.ordinal();
-      table.invoked[at] = invoked;
-      table.returned[at] = returned;
+      sessions.add(sessionIds.id(session) << TAG_BITS | outcome.ordinal());
+      fragments.begin(heads.size());
     }
 
-    /** The table; nothing may be added afterwards. */
+    /**
+     * In a table without times, gives the micro-operations to the committed transaction that has
+     * this name in this session; more of it may follow after those of others.
+     */
+    public void endFragment(long session, long name) {
+      long both = LongIds.pair(atoms.code(name), sessionIds.id(session));
+      if (!fragments.resume(both, sessions.size(), heads.size())) {
+        end(session, Outcome.OK, 0, 0);
+      }
+    }
+
+    /** The table; the builder must not be used afterwards. */
     public TransactionTable build() {
-      return table;
+      atoms.freeze();
+      sessionIds.freeze();
+      keyIds.freeze();
+      fragments.freeze();
+      return new TransactionTable(this);
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.history.HistoryException;
 import dev.faultline.history.HistoryFile;
 import dev.faultline.history.OperationTable;
 import dev.faultline.history.TextFile;
+import dev.faultline.history.TransactionTable;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a history in any format, plain or gzipped, and says how it was understood. */
@@ -32,7 +32,8 @@ public final class Formats {
   public static Imported read(Path file, @Nullable Format format, long until) throws IOException {
     String name = String.valueOf(file.getFileName());
     if (Files.isDirectory(file)) {
-      return folder(file, name, format);
+      Format cobra = folder(file, name, format);
+      return sessions(cobra, Cobra.read(name, file, until), List.of());
     }
     try (InputStream in = TextFile.open(file)) {
       byte[] head = in.readNBytes(Detector.HEAD);
@@ -108,7 +109,7 @@ public final class Formats {
   public static Format detect(Path file) throws IOException {
     String name = String.valueOf(file.getFileName());
     if (Files.isDirectory(file)) {
-      return folder(file, name, null).meaning().format();
+      return folder(file, name, null);
     }
     try (InputStream in = TextFile.open(file)) {
       return detected(name, in.readNBytes(Detector.HEAD));
@@ -117,17 +118,13 @@ public final class Formats {
 
   /** Whether a folder is one history: Cobra's, with one log for each session. */
   public static boolean isOneHistory(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .map(f -> String.valueOf(f.getFileName()))
-          .anyMatch(f -> f.matches("T\\d+\\.log"));
-    }
+    return !Cobra.logs(folder).isEmpty();
   }
 
-  private static Imported folder(Path folder, String name, @Nullable Format format)
+  private static Format folder(Path folder, String name, @Nullable Format format)
       throws IOException {
     if (format == Format.COBRA || (format == null && isOneHistory(folder))) {
-      return transactions(Format.COBRA);
+      return Format.COBRA;
     }
     throw new HistoryException(
         name + ": a folder, and as one history only Cobra's logs (T1.log, …) are known");
@@ -171,13 +168,18 @@ public final class Formats {
         Stamped.Read read = Stamped.read(new Lines(name, in), format == Format.FPTLIN, until);
         yield imported(read.operations(), Guess.stamped(format, read));
       }
-      case PLUME, AWDIT, COBRA, DBCOP -> transactions(format);
-      case NATIVE -> throw new IllegalStateException("read elsewhere");
+      case PLUME, AWDIT -> {
+        SessionText text = new SessionText(new Lines(name, in), recording.omissions());
+        TransactionTable table = format == Format.PLUME ? text.plume(until) : text.awdit(until);
+        yield sessions(format, table, recording.omissions().all());
+      }
+      case DBCOP -> sessions(format, Dbcop.read(name, in, until), List.of());
+      case COBRA, NATIVE -> throw new IllegalStateException("read elsewhere");
     };
   }
 
-  private static Imported transactions(Format format) {
-    return new Imported(History.ofOperations(List.of()), Meaning.transactions(format), null);
+  private static Imported sessions(Format format, TransactionTable table, List<Omission> omitted) {
+    return new Imported(History.ofTransactions(table), Guess.sessions(format), null, omitted);
   }
 
   private static Imported imported(OperationTable operations, Meaning meaning) {

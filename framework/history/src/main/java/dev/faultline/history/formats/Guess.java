@@ -16,6 +16,9 @@ final class Guess {
       "Precedence is by stamps; what ends at a stamp precedes what starts at it.";
   private static final String OPEN = "What never returned may take effect at any time, or never.";
 
+  static final String UNTIMED =
+      "Transactions are ordered within their sessions; there are no times.";
+
   private Guess() {}
 
   static Meaning etcd() {
@@ -56,6 +59,16 @@ final class Guess {
       notes.add("-1 means that there was nothing to take or to see.");
     }
     return new Meaning(format, Meaning.LINEARIZABLE, read.model(), params, starts, notes);
+  }
+
+  static Meaning sessions(Format format) {
+    return Meaning.transactions(
+        format,
+        UNTIMED,
+        format == Format.COBRA
+            ? "A value is the id of its write; a transaction without an end may have committed."
+            : "A read of 0 found the initial value (nil), unless a committed transaction writes 0 to that key.",
+        "What was aborted is a failed transaction.");
   }
 
   static Imported kv(OperationTable operations) {

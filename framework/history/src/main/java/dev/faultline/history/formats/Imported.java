@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What was read from a file.
  *
- * @param history empty for transactions
+ * @param history its operations
  * @param meaning how it was understood
  * @param leftOut which torn last line was left out, and why; null if none was
  * @param omissions what else of the file is in no operation; at most one of a kind
@@ -21,5 +21,13 @@ public record Imported(
   /** A file of which everything else is in the operations. */
   public Imported(History history, Meaning meaning, @Nullable String leftOut) {
     this(history, meaning, leftOut, List.of());
+  }
+
+  /**
+   * The same file as a checker of isolation takes it: every read of nil is there, and the notes say
+   * what was assumed.
+   */
+  public Imported asTransactions() {
+    return meaning.property().equals(Meaning.ISOLATION) ? this : Choices.asWritten(this);
   }
 }

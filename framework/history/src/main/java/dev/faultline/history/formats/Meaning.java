@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format what it was read as
  * @param property what a history of this kind is judged by when nobody says; {@code isolation} for
- *     transactions, for which there is no checker yet
+ *     transactions
  * @param model id of the model that its operations fit; null if that is not clear
  * @param params of the model
  * @param starts what the object holds at first

@@ -1,0 +1,77 @@
+package dev.faultline.history;
+
+import java.util.Arrays;
+
+/** Numbers longs from 0, in the order in which they first come. */
+final class LongIds {
+  private static final long[] NO_VALUES = {};
+  private static final int[] NO_SLOTS = {};
+
+  private long[] values = NO_VALUES;
+  private int size;
+
+  /**
+   * A hash table with linear probing: one more than the number of a value, or 0. There is none as
+   * long as each value was greater than the one before.
+   */
+  private int[] slots = NO_SLOTS;
+
+  static long pair(int first, int second) {
+    return (long) first << Integer.SIZE | Integer.toUnsignedLong(second);
+  }
+
+  /** Where the search for a value begins in a table of this length. */
+  static int hash(long value, int length) {
+    return (int) ((value * 0x9e3779b97f4a7c15L >>> Integer.SIZE) * length >>> Integer.SIZE);
+  }
+
+  int id(long value) {
+    int known = slots.length == 0 ? 0 : slots[slot(value)];
+    return known != 0 ? known - 1 : add(value);
+  }
+
+  private int add(long value) {
+    if (slots.length == 0 && size > 0 && value <= values[size - 1]) {
+      rehash();
+      return id(value);
+    }
+    if (size == values.length) {
+      values = Arrays.copyOf(values, size + size / 2 + 8);
+    }
+    values[size++] = value;
+    if (slots.length >= 2 * size) {
+      slots[slot(value)] = size;
+    } else if (slots.length > 0) {
+      rehash();
+    }
+    return size - 1;
+  }
+
+  private void rehash() {
+    slots = new int[4 * size + 12];
+    for (int id = 0; id < size; id++) {
+      slots[slot(values[id])] = id + 1;
+    }
+  }
+
+  private int slot(long value) {
+    int slot = hash(value, slots.length);
+    while (slots[slot] != 0 && values[slots[slot] - 1] != value) {
+      slot = slot + 1 == slots.length ? 0 : slot + 1;
+    }
+    return slot;
+  }
+
+  int size() {
+    return size;
+  }
+
+  long value(int id) {
+    return values[id];
+  }
+
+  /** Frees the hash table; {@link #id} must not be called afterwards. */
+  void freeze() {
+    slots = NO_SLOTS;
+  }
+}

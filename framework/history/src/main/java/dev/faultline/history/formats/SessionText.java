@@ -1,0 +1,187 @@
+package dev.faultline.history.formats;
+
+import dev.faultline.history.Outcome;
+import dev.faultline.history.TransactionTable;
+import java.io.IOException;
+
+/** Reads the text formats of Plume and AWDIT, which have a read or a write in each line. */
+final class SessionText {
+  /** Plume's transaction for all that was aborted. */
+  private static final long ABORTED = -1;
+
+  private static final String PLUME = "r(key,value,session,transaction) or w(…)";
+  private static final String AWDIT = "'r key value', 'w key value', '-----' or '====='";
+
+  private final Lines lines;
+  private final Omissions omissions;
+  private final TransactionTable.Builder table = new TransactionTable.Builder(false);
+  private final long[] fields = new long[4];
+  private long events;
+
+  /** Whether micro-operations were added since a transaction ended, and whose they are. */
+  private boolean open;
+
+  private long session;
+  private long transaction;
+
+  SessionText(Lines lines, Omissions omissions) {
+    this.lines = lines;
+    this.omissions = omissions;
+    table.zeroIsInitial();
+  }
+
+  TransactionTable plume(long until) throws IOException {
+    while (events < until && lines.next()) {
+      if (!plainPlumeLine(lines.bytes(), lines.at(), lines.to()) && hasEvent('(')) {
+        anyPlumeLine();
+      }
+    }
+    endFragment();
+    return table.build();
+  }
+
+  /** Takes a line without blanks, signs and long numbers; false if it is another. */
+  private boolean plainPlumeLine(byte[] bytes, int from, int to) {
+    if (to - from < 3 || bytes[from + 1] != '(' || bytes[to - 1] != ')') {
+      return false;
+    }
+    int at = from + 2;
+    for (int field = 0; field < 4; field++) {
+      int first = at;
+      long number = 0;
+      for (int digit = bytes[at] - '0'; digit >= 0 && digit <= 9; digit = bytes[++at] - '0') {
+        number = 10 * number + digit;
+      }
+      if (at == first || at - first > 18 || (field < 3 ? bytes[at] != ',' : at != to - 1)) {
+        return false;
+      }
+      fields[field] = number;
+      at++;
+    }
+    boolean write = bytes[from] == 'w';
+    if (!write && bytes[from] != 'r') {
+      return false;
+    }
+    enter(fields[2], fields[3]);
+    table.register(write, fields[0], fields[1]);
+    events++;
+    return true;
+  }
+
+  private void anyPlumeLine() {
+    boolean write = isWrite(PLUME);
+    expect('(');
+    Number key = lines.whole("a number as key");
+    expect(',');
+    Number value = lines.whole("a number as value");
+    expect(',');
+    long itsSession = lines.number("a session number");
+    expect(',');
+    long itsTransaction = lines.number("a transaction number");
+    expect(')');
+    lines.end("the line's end");
+    events++;
+    if (itsTransaction != ABORTED) {
+      enter(itsSession, itsTransaction);
+      add(write, key, value);
+    } else if (write) {
+      endFragment();
+      add(true, key, value);
+      table.end(itsSession, Outcome.FAIL, 0, 0);
+    }
+  }
+
+  private void enter(long nextSession, long nextTransaction) {
+    if (nextTransaction != transaction || nextSession != session) {
+      endFragment();
+      session = nextSession;
+      transaction = nextTransaction;
+    }
+    open = true;
+  }
+
+  private void endFragment() {
+    if (open) {
+      table.endFragment(session, transaction);
+      open = false;
+    }
+  }
+
+  TransactionTable awdit(long until) throws IOException {
+    while (events < until && lines.next()) {
+      if (hasEvent(' ')) {
+        awditLine();
+      }
+    }
+    commit();
+    return table.build();
+  }
+
+  private void awditLine() {
+    char first = (char) lines.peek();
+    if (first == '-' || first == '=') {
+      while (lines.skip(first)) {
+        commit();
+      }
+      session += first == '=' ? 1 : 0;
+    } else {
+      add(isWrite(AWDIT), lines.whole("a number as key"), lines.whole("a number as value"));
+      open = true;
+      events++;
+    }
+    lines.end("the line's end");
+  }
+
+  private void commit() {
+    if (open) {
+      table.end(session, Outcome.OK, 0, 0);
+      open = false;
+    }
+  }
+
+  /** False for an empty line, a comment, and a title before the first event. */
+  private boolean hasEvent(char second) {
+    if (!lines.more()) {
+      return false;
+    }
+    int first = lines.peek();
+    int next = lines.at() + 1 < lines.to() ? Math.max(' ', lines.bytes()[lines.at() + 1]) : -1;
+    if (first == '#' || first == ';' || (first == '/' && next == '/')) {
+      return false;
+    }
+    boolean rule = second == ' ' && (first == '-' || first == '=');
+    if (events > 0 || rule || ((first == 'r' || first == 'w') && (next == second || next == ' '))) {
+      return true;
+    }
+    omissions.add(lines.number(), lines.bytes(), lines.at(), lines.to());
+    return false;
+  }
+
+  private boolean isWrite(String wanted) {
+    boolean write = lines.skip('w');
+    if (!write && !lines.skip('r')) {
+      throw lines.wrong(rest(), wanted);
+    }
+    return write;
+  }
+
+  private void expect(char c) {
+    if (!lines.more() || !lines.skip(c)) {
+      throw lines.wrong(rest(), "'" + c + "' of " + PLUME);
+    }
+  }
+
+  private String rest() {
+    return lines.more()
+        ? "'" + Words.beginning(lines.bytes(), lines.at(), lines.to()) + "'"
+        : "the line's end";
+  }
+
+  private void add(boolean write, Number key, Number value) {
+    if (write) {
+      table.write(key, value);
+    } else {
+      table.read(key, value);
+    }
+  }
+}
