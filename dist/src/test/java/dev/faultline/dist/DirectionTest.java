@@ -148,7 +148,13 @@ class DirectionTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            ROOT + ".checker.linear..", ROOT + ".checker.monitor..", ROOT + ".checker.model..")
+            ROOT + ".checker.linear..",
+            ROOT + ".checker.monitor..",
+            ROOT + ".checker.model..",
+            ROOT + ".checker.isolation..")
+        .orShould()
+        .dependOnClassesThat()
+        .haveSimpleName("TransactionTable")
         .check(CLASSES);
   }
 

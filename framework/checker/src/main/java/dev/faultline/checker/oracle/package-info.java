@@ -4,6 +4,9 @@
  * dev.faultline.checker.oracle.Differential}, which generates random histories and compares the
  * verdicts. It shares no code with the models, monitors and searches: its objects produce the
  * possible answers, while models check given ones.
+ *
+ * <p>{@link dev.faultline.checker.oracle.IsolationOracle} and {@link
+ * dev.faultline.checker.oracle.IsolationDifferential} do the same for isolation levels.
  */
 @NullMarked
 package dev.faultline.checker.oracle;
