@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.checker.oracle.Differential;
+import dev.faultline.checker.oracle.IsolationDifferential;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.json.Json;
 import java.io.PrintStream;
@@ -9,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,6 +57,13 @@ final class BenchOracleCommand implements Callable<Integer> {
   private @Nullable String model;
 
   @Option(
+      names = "--isolation",
+      description =
+          "Histories of 2 to 8 transactions instead, each judged at all isolation levels. "
+              + "For every tenth, a witness is checked too.")
+  private boolean isolation;
+
+  @Option(
       names = "--time",
       paramLabel = "TIME",
       description = "Stop after this time. Default: no limit.")
@@ -68,11 +78,11 @@ final class BenchOracleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (isolation) {
+      return compareIsolation();
+    }
     Differential differential = differential();
-    long start = System.nanoTime();
-    long limit = time == null ? Long.MAX_VALUE : time.toNanos();
-    differential.run(from, from + histories, () -> System.nanoTime() - start > limit);
-    double seconds = (System.nanoTime() - start) / 1e9;
+    double seconds = seconds(stop -> differential.run(from, from + histories, stop));
     PrintStream out = root.terminal().out();
     if (json) {
       out.print(Json.pretty(figures(differential, seconds)));
@@ -81,6 +91,33 @@ final class BenchOracleCommand implements Callable<Integer> {
     }
     out.flush();
     return differential.disagreed() == 0 ? 0 : 1;
+  }
+
+  private int compareIsolation() {
+    if (model != null) {
+      throw new EnvironmentException(
+          "--model %s: transactions have no model; leave out --model or --isolation"
+              .formatted(model));
+    }
+    IsolationDifferential differential = new IsolationDifferential(seed);
+    double seconds = seconds(stop -> differential.run(from, from + histories, stop));
+    IsolationComparison comparison = new IsolationComparison(differential, seed, from, seconds);
+    PrintStream out = root.terminal().out();
+    if (json) {
+      out.print(Json.pretty(comparison.figures()));
+    } else {
+      comparison.print(out);
+    }
+    out.flush();
+    return differential.disagreed() == 0 ? 0 : 1;
+  }
+
+  /** Times a comparison, which is told when {@code --time} is over. */
+  private double seconds(Consumer<BooleanSupplier> comparison) {
+    long start = System.nanoTime();
+    long limit = time == null ? Long.MAX_VALUE : time.toNanos();
+    comparison.accept(() -> System.nanoTime() - start > limit);
+    return (System.nanoTime() - start) / 1e9;
   }
 
   private Differential differential() {
