@@ -124,23 +124,27 @@ public record ImportedCheck(
     private final Imported read;
     private final Meaning meaning;
     private final FileJudge judge;
+    private final Supplier<Budget> budget;
 
     FileCheck(Imported read, Supplier<Budget> budget) {
       this.read = read;
       this.meaning = read.meaning();
+      this.budget = budget;
       this.judge = new FileJudge(budget);
     }
 
     ImportedCheck by(@Nullable String named, Map<String, @Nullable Object> params) {
       boolean model = params.containsKey(MODEL);
-      if (meaning.format().transactions()
-          || (named == null && !model && meaning.property().equals(Meaning.ISOLATION))) {
-        return undecided(
-            Meaning.ISOLATION,
-            "no checker for isolation",
-            "small ones can be judged as one object, by the model list-append or multi-register");
-      }
       String property = named != null ? named : model ? Meaning.LINEARIZABLE : meaning.property();
+      if (property.equals(Meaning.ISOLATION)) {
+        return ImportedIsolation.check(read.asTransactions(), params, budget.get());
+      }
+      if (meaning.format().transactions()) {
+        return undecided(
+            property,
+            "this format has transactions without times",
+            "judge it with --isolation LEVEL");
+      }
       boolean guessed = property.equals(Meaning.LINEARIZABLE) && !model;
       Map<String, @Nullable Object> all = new LinkedHashMap<>();
       if (property.equals(Meaning.LINEARIZABLE) || property.equals("sequential")) {

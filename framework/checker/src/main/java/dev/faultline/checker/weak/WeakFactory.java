@@ -26,7 +26,6 @@ public final class WeakFactory implements CheckerFactory {
     all.add(WeakRegister.STALENESS);
     all.add(Causal.PROPERTY);
     all.add(Sequential.PROPERTY);
-    all.add(Isolation.PROPERTY);
     return List.copyOf(all);
   }
 
@@ -57,7 +56,6 @@ public final class WeakFactory implements CheckerFactory {
     return switch (property) {
       case "register.regular" -> WeakRegister.regular();
       case "register.safe" -> WeakRegister.safe();
-      case "isolation" -> new Isolation();
       default -> throw params.error("no property '" + property + "' here");
     };
   }

@@ -73,6 +73,5 @@ final class SessionTest {
   @Test
   void whatCannotBeToldApartIsUnknown() {
     assertThat(unknown(MR, lines("p0 x=1", "p1 x=1"))).contains("value 1 is written several times");
-    assertThat(unknown("isolation", lines("p0 x=1"))).isEqualTo("no checker for isolation");
   }
 }

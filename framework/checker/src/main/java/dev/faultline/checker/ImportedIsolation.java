@@ -1,0 +1,110 @@
+package dev.faultline.checker;
+
+import dev.faultline.checker.isolation.IsolationFactory;
+import dev.faultline.checker.isolation.IsolationLevel;
+import dev.faultline.checker.isolation.IsolationResult;
+import dev.faultline.history.History;
+import dev.faultline.history.formats.Format;
+import dev.faultline.history.formats.Imported;
+import dev.faultline.history.formats.Meaning;
+import dev.faultline.json.JsonView;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges a file of transactions. Unless a level is named, the verdict is on the level that the tool
+ * of its format checks, and the strongest levels that hold are told beside it.
+ */
+final class ImportedIsolation {
+  private static final String LEVEL = "level";
+
+  private ImportedIsolation() {}
+
+  static ImportedCheck check(Imported read, Map<String, @Nullable Object> given, Budget budget) {
+    Format format = read.meaning().format();
+    boolean named = given.containsKey(LEVEL);
+    IsolationLevel level =
+        IsolationLevel.of(named ? String.valueOf(given.get(LEVEL)) : usualLevel(format));
+    List<IsolationLevel> others = named ? List.of() : IsolationLevel.ALL;
+    History history = read.history();
+    List<String> notes = new ArrayList<>(read.meaning().notes());
+    if (format.transactions()) {
+      level = level.withSessions();
+      others = others.stream().filter(other -> other.equals(other.withSessions())).toList();
+      notes.add("In this format every level includes the order of sessions.");
+    }
+    Map<String, @Nullable Object> params = new LinkedHashMap<>(given);
+    params.put(LEVEL, level.id());
+    IsolationResult result =
+        new IsolationFactory()
+            .create(Meaning.ISOLATION, JsonView.of("checker isolation", params))
+            .survey(history, others, budget);
+    notes.addAll(result.inference());
+    if (result.verdict() instanceof Verdict.Valid valid && valid.examined() == 0) {
+      Verdict nothing =
+          new Verdict.Unknown(
+              "no committed transaction read, or none wrote, so no anomaly could have been seen",
+              "record both reads and writes");
+      return new ImportedCheck(history, Meaning.ISOLATION, params, nothing, notes, true, null);
+    }
+    if (!result.holding().isEmpty()) {
+      notes.add("These levels hold: " + names(result.holding()) + ".");
+    }
+    return new ImportedCheck(
+        history, Meaning.ISOLATION, params, result.verdict(), notes, false, remark(result));
+  }
+
+  private static String usualLevel(Format format) {
+    return switch (format) {
+      case AWDIT -> "read-committed";
+      case PLUME, DBCOP -> "snapshot-isolation";
+      case COBRA -> "serializable";
+      default -> "strict-serializable";
+    };
+  }
+
+  private static @Nullable String remark(IsolationResult result) {
+    if (result.strongest().isEmpty() && result.anomalies().isEmpty()) {
+      return null;
+    }
+    List<String> parts = new ArrayList<>();
+    parts.add(
+        "strongest level: " + (result.strongest().isEmpty() ? "none" : names(result.strongest())));
+    result.anomalies().forEach((level, clause) -> parts.add(clause + " forbids " + name(level)));
+    if (!result.undecided().isEmpty()) {
+      parts.add("not decided in time: " + names(result.undecided()));
+    }
+    String promised = result.strongest().isEmpty() ? null : promised(result.strongest().getFirst());
+    if (promised != null) {
+      parts.add("enough for " + promised);
+    }
+    return String.join("; ", parts);
+  }
+
+  /** Of the two names of one level, the one that databases agree on. */
+  private static String name(IsolationLevel level) {
+    return level.base() == IsolationLevel.Base.REPEATABLE_READ
+        ? new IsolationLevel(IsolationLevel.Base.SERIALIZABLE, level.precedence()).id()
+        : level.id();
+  }
+
+  /** What databases call the strongest of their levels that this one includes. */
+  private static @Nullable String promised(IsolationLevel level) {
+    return switch (level.base()) {
+      case READ_UNCOMMITTED -> "READ UNCOMMITTED in MySQL and SQL Server";
+      case READ_COMMITTED, CURSOR_STABILITY -> "READ COMMITTED in the SQL standard";
+      case MONOTONIC_ATOMIC_VIEW, READ_ATOMIC, CAUSAL, PARALLEL_SNAPSHOT_ISOLATION ->
+          "READ COMMITTED in PostgreSQL, MySQL and Oracle";
+      case SNAPSHOT_ISOLATION ->
+          "REPEATABLE READ in PostgreSQL, SERIALIZABLE in Oracle, SNAPSHOT in SQL Server";
+      case REPEATABLE_READ, SERIALIZABLE -> "SERIALIZABLE in PostgreSQL, MySQL and SQL Server";
+    };
+  }
+
+  private static String names(List<IsolationLevel> levels) {
+    return String.join(", ", levels.stream().map(IsolationLevel::id).toList());
+  }
+}

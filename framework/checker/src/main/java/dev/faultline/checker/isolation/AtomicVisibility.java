@@ -1,0 +1,156 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.isolation.IsolationLevel.Base;
+import dev.faultline.checker.isolation.IsolationLevel.Precedence;
+import dev.faultline.history.TransactionTable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides monotonic atomic view and read atomic. A writer is visible to the reads of a transaction
+ * that observed it: to the later reads, or to all. Going over the smaller of the writer's keys and
+ * the reader's takes O(n^1.5 log n) at worst (Møldrup and Pavlogiannis, 2025), and linear time for
+ * transactions of bounded size.
+ */
+final class AtomicVisibility {
+  private final Reads reads;
+  private final Versions versions;
+  private final TransactionTable table;
+  private final CommitOrder order;
+  private final boolean atomic;
+
+  /** By key: the next read of it in the transaction at hand. */
+  private final int[] nextReads;
+
+  /** By transaction: the first read that observed it in the transaction at hand. */
+  private final int[] observations;
+
+  private @Nullable Groups byKey;
+
+  private AtomicVisibility(Reads reads, IsolationLevel level) {
+    this.reads = reads;
+    versions = reads.versions;
+    table = versions.table;
+    order = new CommitOrder(reads, level.precedence());
+    atomic = level.base() == Base.READ_ATOMIC;
+    nextReads = IntList.none(table.keyCount());
+    observations = IntList.none(table.size());
+  }
+
+  static @Nullable Violation check(Reads reads, IsolationLevel level, Budget budget) {
+    AtomicVisibility check = new AtomicVisibility(reads, level);
+    IntList observed = new IntList();
+    for (int t = 0; t < check.table.size(); t++) {
+      budget.poll(t);
+      if (reads.end(t) - reads.start(t) > 1) {
+        check.addObserved(t, observed);
+      }
+    }
+    if (check.atomic && level.precedence() == Precedence.SESSION) {
+      check.addSessions();
+    } else if (check.atomic && level.precedence() == Precedence.REAL_TIME) {
+      check.addRealTime(budget);
+    }
+    return check.order.violation((writer, reader, transactions) -> transactions.add(reader));
+  }
+
+  private void addObserved(int t, IntList observed) {
+    int start = reads.start(t);
+    for (int read = start; read < reads.end(t); read++) {
+      for (int v = reads.version(read); v != NONE; v = reads.lists.previous(v)) {
+        int writer = versions.writer(v);
+        if (writer != NONE && observations[writer] < start) {
+          observations[writer] = read;
+          observed.add(writer);
+        }
+      }
+    }
+    for (int read = reads.end(t) - 1; read >= start; read--) {
+      while (!atomic
+          && observed.size() > 0
+          && observations[observed.get(observed.size() - 1)] == read) {
+        addVisible(observed.pop(), t);
+      }
+      int version = reads.version(read);
+      int next = nextReads[versions.key(version)];
+      if (next >= start) {
+        order.require(versions.writer(version), reads.version(next), t);
+      }
+      nextReads[versions.key(version)] = read;
+    }
+    while (observed.size() > 0) {
+      addVisible(observed.pop(), t);
+    }
+  }
+
+  private void addVisible(int writer, int t) {
+    int start = versions.start(writer);
+    int end = versions.end(writer);
+    if (end - start <= 8 * (reads.end(t) - reads.start(t))) {
+      for (int version = start; version < end; version++) {
+        addVersion(version, t);
+      }
+      return;
+    }
+    Groups all = byKey;
+    if (all == null) {
+      all = new Groups(table.keyCount(), versions.count(), versions::key, version -> version);
+      byKey = all;
+    }
+    for (int read = reads.start(t); read < reads.end(t); read++) {
+      int key = versions.key(reads.version(read));
+      int place = all.first(key, version -> version >= start);
+      if (place < all.end(key) && all.get(place) < end) {
+        addVersion(all.get(place), t);
+      }
+    }
+  }
+
+  private void addVersion(int version, int t) {
+    int read = nextReads[versions.key(version)];
+    if (read >= reads.start(t) && !reads.lists.before(version, reads.version(read))) {
+      order.require(versions.writer(version), reads.version(read), t);
+    }
+  }
+
+  private void addSessions() {
+    Groups sessions = new Groups(table.sessionCount(), table.size(), table::session, t -> t);
+    int[] lastWriters = IntList.none(table.keyCount());
+    for (int place = 0; place < table.size(); place++) {
+      int t = sessions.get(place);
+      for (int read = reads.start(t); read < reads.end(t); read++) {
+        int writer = lastWriters[versions.key(reads.version(read))];
+        if (writer != NONE && table.session(writer) == table.session(t)) {
+          order.require(writer, reads.version(read), t);
+        }
+      }
+      for (int v = versions.start(t); v < versions.end(t) && versions.writes.ok(t); v++) {
+        lastWriters[versions.key(v)] = t;
+      }
+    }
+  }
+
+  /** Of the writers that ended before a reader began, those suffice that precede no other. */
+  private void addRealTime(Budget budget) {
+    Groups all = versions.byKey(versions.schedule());
+    for (int t = 0; t < table.size(); t++) {
+      budget.poll(t);
+      long invoked = table.invoked(t);
+      for (int read = reads.start(t); read < reads.end(t); read++) {
+        int key = versions.key(reads.version(read));
+        int end = all.first(key, version -> table.returned(versions.writer(version)) > invoked);
+        long lastBegin = Long.MIN_VALUE;
+        for (int place = end - 1; place >= all.start(key); place--) {
+          int writer = versions.writer(all.get(place));
+          if (table.returned(writer) < lastBegin) {
+            break;
+          }
+          lastBegin = Math.max(lastBegin, table.invoked(writer));
+          order.require(writer, reads.version(read), t);
+        }
+      }
+    }
+  }
+}

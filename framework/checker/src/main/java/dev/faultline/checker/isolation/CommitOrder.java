@@ -1,0 +1,68 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import dev.faultline.checker.isolation.IsolationLevel.Precedence;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The order of commits that visibility forces (Biswas and Enea, 2019): if a writer of a key is
+ * visible to a read that returned another version, it committed before the writer of that version.
+ * The level holds if these edges and the known dependencies have no cycle.
+ */
+final class CommitOrder {
+  /** Finds the transactions that make a writer visible to a read. */
+  interface Evidence {
+    void add(int writer, int cause, IntList transactions);
+  }
+
+  private final Versions versions;
+  private final DependencyGraph graph;
+  private final int known;
+  private final IntList causes = new IntList();
+  private int beforeInitial = NONE;
+  private int beforeInitialCause;
+
+  CommitOrder(Reads reads, Precedence precedence) {
+    versions = reads.versions;
+    graph = new DependencyGraph(versions, precedence, false);
+    graph.addReads(reads);
+    graph.addLists(reads.lists);
+    known = graph.edgeCount();
+  }
+
+  /**
+   * Requires that a writer, or {@code NONE}, is not later than a version.
+   *
+   * @param cause any number by which the {@link Evidence} can be found
+   */
+  void require(int writer, int version, int cause) {
+    int other = versions.writer(version);
+    if (writer == NONE || writer == other) {
+      return;
+    }
+    if (other != NONE) {
+      graph.add(writer, other);
+      causes.add(cause);
+    } else if (beforeInitial == NONE) {
+      beforeInitial = writer;
+      beforeInitialCause = cause;
+    }
+  }
+
+  @Nullable Violation violation(Evidence evidence) {
+    IntList transactions = new IntList();
+    if (beforeInitial != NONE) {
+      transactions.add(beforeInitial);
+      evidence.add(beforeInitial, beforeInitialCause, transactions);
+    } else {
+      for (int edge : new TopologicalSort(graph).shortestCycle()) {
+        transactions.add(graph.transaction(graph.source(edge)));
+        if (edge >= known) {
+          evidence.add(graph.source(edge), causes.get(edge - known), transactions);
+        }
+      }
+    }
+    return transactions.size() == 0 ? null : Violation.cycle(transactions.toArray());
+  }
+}

@@ -1,0 +1,127 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import dev.faultline.checker.Budget;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Transactions that break a level by themselves. Those of a cycle are minimal: the level holds
+ * without any one of them.
+ */
+final class Counterexample {
+  private final Analysis analysis;
+  private final IsolationLevel level;
+  private final Budget budget;
+  private List<Integer> kept;
+
+  /**
+   * Shrinks a violation.
+   *
+   * @throws Budget.Spent if the time ends first
+   */
+  Counterexample(Analysis whole, IsolationLevel level, Violation violation, Budget budget) {
+    this.analysis = whole.judgedAt(level.base());
+    this.level = level;
+    this.budget = budget;
+    Set<Integer> found = new LinkedHashSet<>();
+    Arrays.stream(violation.transactions).filter(t -> t != NONE).forEach(found::add);
+    kept = List.copyOf(found);
+    if (violation.anomaly == null) {
+      complete(found);
+      shrink();
+    }
+  }
+
+  /** The history that the transactions are of. */
+  Writes writes() {
+    return analysis.writes;
+  }
+
+  /** In the order of the history. */
+  int[] transactions() {
+    return sorted(kept);
+  }
+
+  /** The transactions as a history of their own. */
+  Analysis part() {
+    return part(kept);
+  }
+
+  /** Adds what the edges of the cycle were inferred from. */
+  private void complete(Set<Integer> found) {
+    if (keep(found)) {
+      return;
+    }
+    List<Integer> cycle = List.copyOf(found);
+    IntList used = new IntList();
+    Reads reads = analysis.reads();
+    for (int t : cycle) {
+      IntStream.range(reads.start(t), reads.end(t)).map(reads::version).forEach(used::add);
+      IntStream.range(reads.versions.start(t), reads.versions.end(t)).forEach(used::add);
+    }
+    for (int version : used.toArray()) {
+      addWriter(version, found);
+    }
+    if (keep(found)) {
+      return;
+    }
+    VersionChains chains = analysis.chains();
+    for (int chain : Arrays.stream(used.toArray()).map(chains::chain).distinct().toArray()) {
+      for (int version = chain; version != NONE; version = chains.next(version)) {
+        addWriter(version, found);
+      }
+    }
+    if (!keep(found)) {
+      IntStream.range(0, analysis.writes.table.size()).forEach(found::add);
+      kept = List.copyOf(found);
+    }
+  }
+
+  private void addWriter(int version, Set<Integer> found) {
+    Reads reads = analysis.reads();
+    int writer = reads.versions.writer(version);
+    if (writer != NONE) {
+      found.add(writer);
+      found.add(analysis.writes.confirmation(writer));
+    }
+    int reader = reads.lists.reader(reads.versions.key(version));
+    if (reader != NONE) {
+      found.add(reader);
+    }
+  }
+
+  /** Removes ever smaller ranges, from the end, so that the transactions of the cycle go last. */
+  private void shrink() {
+    for (int size = Integer.highestOneBit(kept.size() / 2); size > 0; size /= 2) {
+      for (int end = kept.size(); end > 0; end -= size) {
+        List<Integer> rest = new ArrayList<>(kept);
+        rest.subList(Math.max(0, end - size), end).clear();
+        keep(rest);
+      }
+    }
+  }
+
+  private boolean keep(Collection<Integer> transactions) {
+    budget.poll();
+    boolean broken = part(transactions).check(level, budget) != null;
+    if (broken) {
+      kept = List.copyOf(transactions);
+    }
+    return broken;
+  }
+
+  private Analysis part(Collection<Integer> transactions) {
+    return new Analysis(new Writes(Projection.onto(analysis.writes, sorted(transactions))));
+  }
+
+  private static int[] sorted(Collection<Integer> transactions) {
+    return transactions.stream().mapToInt(Integer::intValue).sorted().toArray();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.faultline.checker.isolation;
+
+import dev.faultline.checker.isolation.IsolationLevel.Base;
+import java.util.List;
+
+/**
+ * The name of a cycle. It follows from the weakest level that the witness breaks, since the edges
+ * of one cycle may rest on others.
+ *
+ * @param clause Adya's or Elle's name
+ * @param title the common name
+ */
+record CycleAnomaly(String clause, String title) {
+  static CycleAnomaly of(List<Edge> cycle, IsolationLevel weakest) {
+    CycleAnomaly plain = plain(cycle, weakest.base());
+    return switch (weakest.precedence()) {
+      case UNORDERED -> plain;
+      case SESSION -> new CycleAnomaly(plain.clause + "-process", plain.title);
+      case REAL_TIME -> new CycleAnomaly(plain.clause + "-realtime", plain.title);
+    };
+  }
+
+  private static CycleAnomaly plain(List<Edge> cycle, Base base) {
+    List<String> sorted = cycle.stream().map(edge -> edge.kind.id()).sorted().toList();
+    String kinds = String.join(" ", sorted);
+    boolean oneKey = cycle.stream().map(edge -> edge.key).distinct().count() == 1;
+    if (kinds.equals("rw wr") && oneKey) {
+      return new CycleAnomaly("internal", "Non-repeatable read");
+    }
+    return switch (base) {
+      case READ_UNCOMMITTED -> new CycleAnomaly("G0", "Write cycle");
+      case READ_COMMITTED -> new CycleAnomaly("G1c", "Circular information flow");
+      case CURSOR_STABILITY -> new CycleAnomaly("lost-update", "Lost update");
+      case MONOTONIC_ATOMIC_VIEW, READ_ATOMIC ->
+          new CycleAnomaly("G-single", sorted.contains("wr") ? "Fractured read" : "Stale read");
+      case CAUSAL -> new CycleAnomaly("G-single", "Causality violation");
+      case PARALLEL_SNAPSHOT_ISOLATION -> new CycleAnomaly("G-single", "Read skew");
+      case SNAPSHOT_ISOLATION ->
+          kinds.equals("rw rw wr wr")
+              ? new CycleAnomaly("long-fork", "Long fork")
+              : new CycleAnomaly("G-nonadjacent", "Incompatible snapshots");
+      case REPEATABLE_READ, SERIALIZABLE -> new CycleAnomaly("G2-item", "Write skew");
+    };
+  }
+
+  String sentence(List<Edge> cycle) {
+    String name =
+        title.replace(' ', '-').equalsIgnoreCase(clause) ? title : title + " (" + clause + ")";
+    return cycle.size() == 2
+        ? "%s: %s %s".formatted(name, cycle.get(0).reason.get(), cycle.get(1).reason.get())
+        : "%s: each transaction has to come before the next in %s."
+            .formatted(name, Edge.text(cycle));
+  }
+}

@@ -1,0 +1,162 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A topological order that is kept while edges come and go (Marchetti-Spaccamela, Nanni and
+ * Rohnert, 1996). Each added edge belongs to a literal of the {@link Solver}.
+ */
+final class DynamicOrder {
+  private final DependencyGraph graph;
+  private final int[] nodes;
+  private final int[] positions;
+  private final IntConsumer beforeMove;
+  private final int known;
+
+  /** By added edge. */
+  private final IntList literals = new IntList();
+
+  private final IntList targets = new IntList();
+
+  /** By node: the last search that reached it, and by which edge from which node. */
+  private final int[] searches;
+
+  private final int[] edges;
+  private final int[] successors;
+  private final IntList queue = new IntList();
+  private final IntList deferred = new IntList();
+  private int search;
+
+  /**
+   * @param nodes a topological order, which is changed in place
+   * @param beforeMove is told the first position that is about to change
+   */
+  DynamicOrder(DependencyGraph graph, int[] nodes, IntConsumer beforeMove) {
+    this.graph = graph;
+    this.nodes = nodes;
+    this.beforeMove = beforeMove;
+    known = graph.edgeCount();
+    positions = new int[nodes.length];
+    for (int position = 0; position < nodes.length; position++) {
+      positions[nodes[position]] = position;
+    }
+    searches = new int[nodes.length];
+    edges = new int[nodes.length];
+    successors = new int[nodes.length];
+  }
+
+  int position(int node) {
+    return positions[node];
+  }
+
+  /** The literal of an edge; {@code NONE} if the edge was there from the start. */
+  int literal(int edge) {
+    return edge < known ? NONE : literals.get(edge - known);
+  }
+
+  /** Adds edges to a node, or gives the clause that forbids the cycle which they would close. */
+  Solver.@Nullable Clause add(IntList sources, int target, int literal) {
+    int low = positions[target];
+    int high = low;
+    search++;
+    queue.truncate(0);
+    deferred.truncate(0);
+    for (int i = 0; i < sources.size(); i++) {
+      high = Math.max(high, positions[sources.get(i)]);
+      reach(sources.get(i), NONE, NONE, low);
+    }
+    if (reaches(target)) {
+      return cycle(target, literal);
+    }
+    if (high > low) {
+      moveForward(low, high);
+    }
+    for (int i = 0; i < sources.size(); i++) {
+      graph.add(sources.get(i), target);
+      literals.add(literal);
+      targets.add(target);
+    }
+    return null;
+  }
+
+  /** Removes the edges of the literal that came last. */
+  void remove(int literal) {
+    while (literals.size() > 0 && literals.get(literals.size() - 1) == literal) {
+      literals.pop();
+      graph.removeLast(targets.pop());
+    }
+  }
+
+  /** Searches backwards. Added edges are followed last, so that clauses are short. */
+  private boolean reaches(int target) {
+    int low = positions[target];
+    int next = 0;
+    int nextDeferred = 0;
+    while (searches[target] != search) {
+      if (next < queue.size()) {
+        int node = queue.get(next++);
+        for (int edge = graph.first(node); edge != NONE; edge = graph.next(edge)) {
+          if (edge < known) {
+            reach(graph.source(edge), edge, node, low);
+          } else {
+            deferred.add(edge);
+          }
+        }
+      } else if (nextDeferred < deferred.size()) {
+        int edge = deferred.get(nextDeferred++);
+        reach(graph.source(edge), edge, targets.get(edge - known), low);
+      } else {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void reach(int node, int edge, int successor, int low) {
+    if (positions[node] >= low && searches[node] != search) {
+      searches[node] = search;
+      edges[node] = edge;
+      successors[node] = successor;
+      queue.add(node);
+    }
+  }
+
+  private Solver.Clause cycle(int target, int literal) {
+    IntList clause = new IntList();
+    IntList transactions = new IntList();
+    clause.add(literal ^ 1);
+    for (int node = target; node != NONE; node = successors[node]) {
+      transactions.add(graph.transaction(node));
+      if (edges[node] >= known) {
+        clause.add(literal(edges[node]) ^ 1);
+      }
+    }
+    return new Solver.Clause(clause.toArray(), transactions.toArray());
+  }
+
+  /** Moves the nodes that the search reached to the front of a range. */
+  private void moveForward(int low, int high) {
+    beforeMove.accept(low);
+    queue.truncate(0);
+    int free = high;
+    for (int position = high; position >= low; position--) {
+      int node = nodes[position];
+      if (searches[node] == search) {
+        queue.add(node);
+      } else {
+        place(node, free--);
+      }
+    }
+    for (int i = 0; i < queue.size(); i++) {
+      place(queue.get(i), free--);
+    }
+  }
+
+  private void place(int node, int position) {
+    nodes[position] = node;
+    positions[node] = position;
+  }
+}

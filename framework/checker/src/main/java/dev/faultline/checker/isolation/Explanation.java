@@ -1,0 +1,157 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.isolation.Transaction.Access;
+import dev.faultline.history.History;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Puts a counterexample into words, after other code has confirmed it. */
+final class Explanation {
+  private final History history;
+  private final Writes writes;
+  private final int[] numbers;
+  private final List<Transaction> transactions;
+
+  private Explanation(History history, Writes writes, int[] numbers) {
+    this.history = history;
+    this.writes = writes;
+    this.numbers = numbers;
+    transactions = Arrays.stream(numbers).mapToObj(t -> Transaction.of(writes, t)).toList();
+  }
+
+  /** Invalid; or unknown, if the second check disagrees. */
+  static Verdict of(
+      History history,
+      Analysis analysis,
+      IsolationLevel level,
+      Violation violation,
+      Budget budget) {
+    int[] found = violation.transactions;
+    try {
+      Counterexample example = new Counterexample(analysis, level, violation, budget);
+      found = example.transactions();
+      Explanation words = new Explanation(history, example.writes(), found);
+      ReadAnomaly anomaly = violation.anomaly;
+      Analysis part = example.part();
+      if (anomaly != null) {
+        return words.read(anomaly, example.writes(), words::name, level);
+      }
+      for (IsolationLevel weakest : IsolationLevel.ALL) {
+        Violation again = level.implies(weakest) ? part.check(weakest, budget) : null;
+        if (again != null) {
+          // Shrinking can leave a read that is wrong by itself.
+          return again.anomaly == null
+              ? words.cycle(weakest, budget)
+              : words.read(
+                  again.anomaly, part.judgedAt(weakest.base()).writes, Transaction::name, weakest);
+        }
+      }
+      return unconfirmed(level);
+    } catch (Budget.Spent spent) {
+      int[] some =
+          Arrays.stream(found).filter(t -> t != NONE).sorted().distinct().limit(50).toArray();
+      String sentence =
+          "Transactions such as these have no order that %s allows; the %s ended before their cycle"
+              + " was put into words.";
+      return new Verdict.Invalid(
+          "cycle",
+          new Witness(
+              sentence.formatted(level, spent.what()),
+              new Explanation(history, analysis.writes, some).steps(key -> true)));
+    }
+  }
+
+  private static Verdict unconfirmed(IsolationLevel level) {
+    return new Verdict.Unknown(
+        "a violation of %s was found, but a second check did not confirm it".formatted(level),
+        "this is a bug in Faultline; please report it with the history");
+  }
+
+  private String name(int transaction) {
+    return Transaction.name(Arrays.binarySearch(numbers, transaction));
+  }
+
+  private Verdict read(
+      ReadAnomaly anomaly, Writes of, IntFunction<String> names, IsolationLevel level) {
+    Object key = Access.of(of, anomaly.read()).key();
+    return new Verdict.Invalid(
+        anomaly.kind().clause,
+        new Witness(anomaly.sentence(of, names), steps(other -> Objects.equals(other, key))));
+  }
+
+  private Verdict cycle(IsolationLevel weakest, Budget budget) {
+    List<Edge> cycle = CycleProof.find(transactions, weakest, budget);
+    if (cycle.isEmpty()) {
+      return unconfirmed(weakest);
+    }
+    List<Witness.Dependency> dependencies = new ArrayList<>();
+    Set<@Nullable Object> keys = new HashSet<>();
+    for (Edge edge : Edge.withPremises(cycle)) {
+      keys.add(edge.key);
+      dependencies.add(
+          new Witness.Dependency(
+              edge.from,
+              edge.to,
+              edge.kind.id(),
+              edge.hasKey() ? Transaction.text(edge.key) : null,
+              edge.reason.get(),
+              dependencies.size() < cycle.size()));
+    }
+    CycleAnomaly anomaly = CycleAnomaly.of(cycle, weakest);
+    return new Verdict.Invalid(
+        anomaly.clause(),
+        new Witness(anomaly.sentence(cycle), steps(keys::contains), dependencies));
+  }
+
+  /** A step for each transaction; of a long one, only what it did with the keys that matter. */
+  private List<Witness.Step> steps(Predicate<@Nullable Object> matters) {
+    Set<Access> all = new HashSet<>();
+    transactions.forEach(transaction -> all.addAll(transaction.accesses()));
+    List<Witness.Step> steps = new ArrayList<>();
+    for (int place = 0; place < numbers.length; place++) {
+      List<Access> accesses = transactions.get(place).accesses();
+      String text =
+          Transaction.abridged(
+              accesses.size(),
+              i -> matters.test(accesses.get(i).key()),
+              i -> text(accesses.get(i), all),
+              "; ");
+      String remark =
+          switch (transactions.get(place).outcome()) {
+            case OK -> null;
+            case FAIL -> "failed";
+            case INFO -> "outcome unknown, but its write was read";
+          };
+      Witness.Step step =
+          Witness.Step.of(
+              history.operations().get(numbers[place]),
+              Transaction.name(place) + ": " + text,
+              remark);
+      steps.add(
+          writes.table.timed()
+              ? step
+              : new Witness.Step(step.index(), 0, 0, step.lane(), step.text(), remark));
+    }
+    return steps;
+  }
+
+  private static String text(Access access, Set<Access> all) {
+    return String.join(
+        " ",
+        access.f(),
+        Transaction.text(access.key()),
+        access.valueText(element -> all.contains(new Access("append", access.key(), element))));
+  }
+}

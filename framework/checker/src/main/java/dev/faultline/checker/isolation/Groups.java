@@ -1,0 +1,56 @@
+package dev.faultline.checker.isolation;
+
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
+
+/** Numbers by group in one array, such as the readers of each version. */
+final class Groups {
+  private final int[] starts;
+  private final int[] members;
+
+  /**
+   * Puts {@code member(i)} into {@code group(i)} for each {@code i} below a count, in that order.
+   */
+  Groups(int groups, int count, IntUnaryOperator group, IntUnaryOperator member) {
+    starts = new int[groups + 2];
+    members = new int[count];
+    for (int i = 0; i < count; i++) {
+      starts[group.applyAsInt(i) + 2]++;
+    }
+    for (int i = 2; i < starts.length; i++) {
+      starts[i] += starts[i - 1];
+    }
+    for (int i = 0; i < count; i++) {
+      members[starts[group.applyAsInt(i) + 1]++] = member.applyAsInt(i);
+    }
+  }
+
+  /** The place of the first member of a group. */
+  int start(int group) {
+    return starts[group];
+  }
+
+  /** One more than the place of its last member. */
+  int end(int group) {
+    return starts[group + 1];
+  }
+
+  int get(int place) {
+    return members[place];
+  }
+
+  /** The first place in a group whose member passes a test that all later ones pass too. */
+  int first(int group, IntPredicate test) {
+    int low = start(group);
+    int high = end(group);
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (test.test(members[middle])) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+}

@@ -1,0 +1,40 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import dev.faultline.checker.isolation.IsolationLevel.Base;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Says what a verdict rests on. */
+final class Inference {
+  private Inference() {}
+
+  /** The sentences for the level that an analysis has just checked. */
+  static List<String> of(Analysis analysis, IsolationLevel level, Writes recorded) {
+    List<String> notes = new ArrayList<>();
+    notes.add("A transaction of unknown outcome committed if one of its writes was read.");
+    if (recorded.table.listCount() > 0) {
+      notes.add("The order of appends is that of the longest read of each list.");
+    }
+    if (level.base().implies(Base.CURSOR_STABILITY)) {
+      notes.add("A write directly follows the version that its transaction read.");
+      notes.add(
+          analysis.solvedPairs() == 0
+              ? "No search for the order of other writes was needed."
+              : "A solver searched the order of " + analysis.solvedPairs() + " pairs of writes.");
+    } else if (level.base().implies(Base.MONOTONIC_ATOMIC_VIEW)) {
+      notes.add("A write that a read must have seen precedes the version that it returned.");
+    }
+    if (recorded.ambiguousRead() != NONE) {
+      notes.add("Reads of values that were written more than once are left out.");
+    }
+    if (recorded.garbage() != null) {
+      notes.add(
+          analysis.writes.garbage() == null
+              ? "Reads of values that nobody wrote are left out."
+              : "Keys are empty at first; --param unwritten=ignore allows values from elsewhere.");
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,87 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import java.util.Arrays;
+
+/** A list of numbers without boxes. */
+final class IntList {
+  private int[] items;
+  private int size;
+
+  IntList() {
+    this(8);
+  }
+
+  IntList(int capacity) {
+    items = new int[capacity];
+  }
+
+  /** An array that has {@link TransactionTable#NONE} everywhere. */
+  static int[] none(int length) {
+    int[] array = new int[length];
+    Arrays.fill(array, NONE);
+    return array;
+  }
+
+  void add(int item) {
+    if (size == items.length) {
+      items = Arrays.copyOf(items, size + size / 2 + 8);
+    }
+    items[size++] = item;
+  }
+
+  int get(int place) {
+    return items[place];
+  }
+
+  void set(int place, int item) {
+    items[place] = item;
+  }
+
+  int pop() {
+    return items[--size];
+  }
+
+  int size() {
+    return size;
+  }
+
+  void truncate(int length) {
+    size = length;
+  }
+
+  int[] toArray() {
+    return Arrays.copyOf(items, size);
+  }
+
+  /** The places of an array in the order of their keys; equal keys keep their order. */
+  static int[] sortedBy(long[] keys) {
+    int[] places = new int[keys.length];
+    Arrays.setAll(places, place -> place);
+    sort(keys, places, new int[keys.length / 2 + 1], 0, keys.length);
+    return places;
+  }
+
+  private static void sort(long[] keys, int[] places, int[] left, int from, int to) {
+    if (to - from < 2) {
+      return;
+    }
+    int middle = (from + to) >>> 1;
+    sort(keys, places, left, from, middle);
+    sort(keys, places, left, middle, to);
+    // Times of return are nearly in order, so that most of the left half stays where it is.
+    int at = middle;
+    while (at > from && keys[places[at - 1]] > keys[places[middle]]) {
+      at--;
+    }
+    int count = middle - at;
+    System.arraycopy(places, at, left, 0, count);
+    int right = middle;
+    int next = 0;
+    while (next < count) {
+      places[at++] =
+          right < to && keys[places[right]] < keys[left[next]] ? places[right++] : left[next++];
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.isolation.IsolationLevel.Precedence;
+import dev.faultline.checker.isolation.Transaction.Access;
+import dev.faultline.history.History;
+import dev.faultline.history.TransactionTable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides whether transactions over registers and lists have an isolation level: whether the
+ * transactions that are ok, and some of those with an unknown outcome, have an order of commits
+ * that the level allows.
+ *
+ * <p>The answer is exact if each value that was read was written once to its key. Otherwise such
+ * reads are left out, and the answer is invalid or unknown. It is also unknown when the budget
+ * ends.
+ */
+public final class IsolationChecker implements Checker {
+  static final Property PROPERTY =
+      new Property("isolation", "transactions have the isolation level that is asked for");
+
+  private final IsolationLevel level;
+  private final boolean ignoreUnwritten;
+  private final boolean witness;
+
+  IsolationChecker(IsolationLevel level, boolean ignoreUnwritten, boolean witness) {
+    this.level = level;
+    this.ignoreUnwritten = ignoreUnwritten;
+    this.witness = witness;
+  }
+
+  @Override
+  public Property property() {
+    return new Property(PROPERTY.id(), "transactions have the isolation level " + level);
+  }
+
+  @Override
+  public Verdict check(History history, Budget budget) {
+    return survey(history, List.of(), budget).verdict();
+  }
+
+  /**
+   * Checks the level, and others besides. The witness is then that of the weakest broken level.
+   *
+   * @param others some of {@link IsolationLevel#ALL}, in that order
+   */
+  public IsolationResult survey(History history, List<IsolationLevel> others, Budget budget) {
+    try {
+      TransactionTable table = TransactionTable.of(history);
+      if (table.unsupported() != null) {
+        return unknown(
+            table.unsupported() + " is no read, write or append of a key",
+            "record transactions as lists of [r key value], [w key value] and [append key value]");
+      }
+      Writes writes = new Writes(table);
+      if (writes.mixedKey() != NONE) {
+        return unknown(
+            "the key %s is used both as a register and as a list"
+                .formatted(Transaction.text(table.keyObject(writes.mixedKey()))),
+            "write single values to registers, and append to other keys");
+      }
+      return new Check(history, writes, budget).result(others);
+    } catch (OutOfMemoryError full) {
+      return unknown(
+          "the heap of %,d MB is full".formatted(Runtime.getRuntime().maxMemory() >> 20),
+          "give the JVM more (JAVA_TOOL_OPTIONS=-Xmx4g)");
+    }
+  }
+
+  private static IsolationResult unknown(String reason, String remedy) {
+    return IsolationResult.of(new Verdict.Unknown(reason, remedy), List.of());
+  }
+
+  /** The check of one history. */
+  private final class Check {
+    private final History history;
+    private final Writes recorded;
+    private final Analysis analysis;
+    private final Budget budget;
+
+    /** The level, without real time if the history has none. */
+    private final IsolationLevel judged;
+
+    Check(History history, Writes recorded, Budget budget) {
+      this.history = history;
+      this.recorded = recorded;
+      this.budget = budget;
+      analysis =
+          new Analysis(
+              isAmbiguous() || (ignoreUnwritten && recorded.garbage() != null)
+                  ? new Writes(Projection.reading(recorded, t -> t != NONE || !ignoreUnwritten))
+                  : recorded);
+      judged = canJudge(level) ? level : new IsolationLevel(level.base(), Precedence.SESSION);
+    }
+
+    private boolean isAmbiguous() {
+      return recorded.ambiguousRead() != NONE;
+    }
+
+    private boolean canJudge(IsolationLevel one) {
+      return recorded.table.timed() || one.precedence() != Precedence.REAL_TIME;
+    }
+
+    IsolationResult result(List<IsolationLevel> others) {
+      Violation violation = null;
+      Verdict.Unknown undecided = null;
+      try {
+        violation = analysis.check(judged, others.isEmpty() ? budget : budget.rest(0.6));
+      } catch (Budget.Spent spent) {
+        undecided =
+            new Verdict.Unknown(
+                "the %s ended before %s was decided".formatted(spent.what(), level),
+                "raise --budget, or append to lists, whose reads show the order of writes");
+      }
+      List<String> inference = witness ? Inference.of(analysis, judged, recorded) : List.of();
+      Verdict verdict = undecided;
+      Survey survey = new Survey(analysis, others.stream().filter(this::canJudge).toList());
+      Map<IsolationLevel, String> anomalies = new LinkedHashMap<>();
+      if (!others.isEmpty()) {
+        if (undecided == null) {
+          survey.add(judged, violation);
+        }
+        survey.complete(budget.rest(0.7));
+        verdict = survey.holding().contains(judged) ? null : verdict;
+        for (Map.Entry<IsolationLevel, Violation> broken : survey.weakestBroken().entrySet()) {
+          if (explain(broken.getKey(), broken.getValue()) instanceof Verdict.Invalid invalid) {
+            anomalies.put(broken.getKey(), invalid.clause());
+            if (judged.implies(broken.getKey()) && !(verdict instanceof Verdict.Invalid)) {
+              verdict = invalid;
+            }
+          }
+        }
+      }
+      if (verdict == null) {
+        verdict = violation == null ? unbroken(inference) : explain(judged, violation);
+      }
+      return isAmbiguous() || others.isEmpty()
+          ? IsolationResult.of(verdict, inference)
+          : new IsolationResult(
+              verdict, survey.holding(), survey.strongest(), anomalies, survey.open(), inference);
+    }
+
+    private Verdict explain(IsolationLevel broken, Violation violation) {
+      if (witness) {
+        return Explanation.of(history, analysis, broken, violation, budget);
+      }
+      return new Verdict.Invalid(
+          violation.anomaly == null ? "cycle" : violation.anomaly.kind().clause,
+          new Witness("The level is broken; no witness was asked for.", List.of()));
+    }
+
+    private Verdict unbroken(List<String> inference) {
+      if (isAmbiguous()) {
+        return new Verdict.Unknown(
+            "no anomaly was found, but reads such as %s do not tell which write they saw"
+                .formatted(Access.of(recorded, recorded.ambiguousRead()).found(element -> false)),
+            "write each value to a key only once and never nil, or judge a small history with"
+                + " --model multi-register or list-append");
+      }
+      if (!canJudge(level)) {
+        return new Verdict.Unknown(
+            "%s needs to know when transactions began, which the history does not tell"
+                .formatted(level),
+            "record invocations, or ask for --isolation " + judged);
+      }
+      return new Verdict.Valid(examined(), Map.of("level", level.id(), "inference", inference));
+    }
+
+    /** The transactions that are ok; none if nothing was read, or nothing was written. */
+    private long examined() {
+      Writes writes = analysis.writes;
+      Versions versions = analysis.reads().versions;
+      long count = 0;
+      for (int t = 0; t < writes.table.size(); t++) {
+        count += writes.ok(t) ? 1 : 0;
+      }
+      return writes.readCount() == 0 || versions.count() == versions.start(0) ? 0 : count;
+    }
+  }
+}

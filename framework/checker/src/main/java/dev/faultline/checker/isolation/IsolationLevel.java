@@ -1,0 +1,129 @@
+package dev.faultline.checker.isolation;
+
+import dev.faultline.json.JsonException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * An isolation level, with the order among transactions that it has to respect.
+ *
+ * @param base what a transaction may see of others
+ * @param precedence which transactions have to come before which
+ */
+public record IsolationLevel(Base base, Precedence precedence) {
+  /** The strongest level. */
+  public static final IsolationLevel STRICT_SERIALIZABLE =
+      new IsolationLevel(Base.SERIALIZABLE, Precedence.REAL_TIME);
+
+  /** All levels, by precedence and then by base; none stands after one that is stronger. */
+  public static final List<IsolationLevel> ALL = all();
+
+  private static final Map<String, IsolationLevel> BY_ID = byId();
+
+  /** The levels of Adya (1999), Bailis et al. (2014) and Cerone et al. (2015), weakest first. */
+  public enum Base {
+    READ_UNCOMMITTED,
+    READ_COMMITTED,
+    CURSOR_STABILITY,
+    MONOTONIC_ATOMIC_VIEW,
+    READ_ATOMIC,
+    CAUSAL,
+    PARALLEL_SNAPSHOT_ISOLATION,
+    SNAPSHOT_ISOLATION,
+    REPEATABLE_READ,
+    SERIALIZABLE;
+
+    /** The word on the command line. */
+    public String id() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Repeatable read and serializability differ only in reads of predicates. */
+    boolean implies(Base other) {
+      return switch (other) {
+        case CURSOR_STABILITY -> this == other || compareTo(PARALLEL_SNAPSHOT_ISOLATION) >= 0;
+        case SERIALIZABLE -> compareTo(REPEATABLE_READ) >= 0;
+        default -> compareTo(other) >= 0;
+      };
+    }
+  }
+
+  /** What orders transactions besides their reads and writes. */
+  public enum Precedence {
+    /** Nothing. */
+    UNORDERED,
+    /** A transaction follows the earlier ones of its process. */
+    SESSION,
+    /** A transaction follows all that ended before it began. */
+    REAL_TIME
+  }
+
+  private static List<IsolationLevel> all() {
+    List<IsolationLevel> all = new ArrayList<>();
+    for (Precedence precedence : Precedence.values()) {
+      for (Base base : Base.values()) {
+        all.add(new IsolationLevel(base, precedence));
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  private static Map<String, IsolationLevel> byId() {
+    Map<String, IsolationLevel> levels = new HashMap<>();
+    for (IsolationLevel level : ALL) {
+      levels.put(level.id(), level);
+      if (level.precedence == Precedence.REAL_TIME) {
+        levels.put("strict-" + level.base.id(), level);
+        levels.put("strong-" + level.base.id(), level);
+      } else if (level.precedence == Precedence.SESSION) {
+        levels.put("strong-session-" + level.base.id(), level);
+      }
+    }
+    return Map.copyOf(levels);
+  }
+
+  /**
+   * The level of a name such as {@code strong-session-serializable} or {@code READ COMMITTED}.
+   *
+   * @throws JsonException if there is none
+   */
+  public static IsolationLevel of(String name) {
+    String id = name.toLowerCase(Locale.ROOT).replace('_', '-').replace(' ', '-');
+    IsolationLevel level =
+        BY_ID.get(id.replace("serializability", "serializable").replace("-consistency", ""));
+    if (level == null) {
+      throw new JsonException(
+          "no isolation level '%s'; known: %s, each also after strong-session- or strict-"
+              .formatted(name, String.join(", ", Stream.of(Base.values()).map(Base::id).toList())));
+    }
+    return level;
+  }
+
+  /** The name, as Elle has it. Causal consistency includes sessions unless it is Cerone's. */
+  public String id() {
+    return switch (precedence) {
+      case UNORDERED -> base == Base.CAUSAL ? "causal-cerone" : base.id();
+      case SESSION -> base == Base.CAUSAL ? base.id() : "strong-session-" + base.id();
+      case REAL_TIME -> (base == Base.SERIALIZABLE ? "strict-" : "strong-") + base.id();
+    };
+  }
+
+  /** Whether every history of reads, writes and appends that has this level has the other. */
+  public boolean implies(IsolationLevel other) {
+    return base.implies(other.base) && precedence.compareTo(other.precedence) >= 0;
+  }
+
+  /** This level, with the order of sessions if it has none. */
+  public IsolationLevel withSessions() {
+    return precedence == Precedence.UNORDERED ? new IsolationLevel(base, Precedence.SESSION) : this;
+  }
+
+  @Override
+  public String toString() {
+    return id();
+  }
+}

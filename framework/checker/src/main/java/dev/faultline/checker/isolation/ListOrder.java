@@ -1,0 +1,156 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+import static dev.faultline.history.TransactionTable.READ_LIST;
+
+import dev.faultline.history.TransactionTable;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The order of versions that reads of lists show (Kingsbury and Alvaro, 2020). Every read has to be
+ * a prefix of the longest read of its key, and appends that this one lacks come after it.
+ */
+final class ListOrder {
+  private final Versions versions;
+  private final Writes writes;
+  private final TransactionTable table;
+
+  /** By key: its longest read, and the transaction of that. */
+  private final int[] longest;
+
+  private final int[] readers;
+  private final int[] lastSeen;
+  private final int[] previous;
+
+  /** By version: its place in its list, from 1; 0 if no read showed it. */
+  private final int[] places;
+
+  private final @Nullable Violation violation;
+
+  ListOrder(Versions versions) {
+    this.versions = versions;
+    writes = versions.writes;
+    table = versions.table;
+    longest = IntList.none(table.keyCount());
+    readers = IntList.none(table.keyCount());
+    lastSeen = new int[table.keyCount()];
+    Arrays.setAll(lastSeen, key -> key);
+    previous = IntList.none(table.listCount() == 0 ? 0 : versions.count());
+    places = new int[previous.length];
+    violation = table.listCount() == 0 ? null : infer();
+  }
+
+  /** Why the lists have no order of versions; null if they have one. */
+  @Nullable Violation violation() {
+    return violation;
+  }
+
+  /** The version that a read showed directly before this one, or {@code NONE}. */
+  int previous(int version) {
+    return previous.length == 0 ? NONE : previous[version];
+  }
+
+  /** Whether a read showed one version of a key before another. */
+  boolean before(int first, int second) {
+    return previous(first) != NONE && places[first] < places[second];
+  }
+
+  /** The latest version of a key that a read of a list showed, else the initial one. */
+  int lastSeen(int key) {
+    return lastSeen[key];
+  }
+
+  /** The transaction of that read, or {@code NONE}. */
+  int reader(int key) {
+    return readers[key];
+  }
+
+  private @Nullable Violation infer() {
+    boolean[] known = new boolean[table.listCount()];
+    boolean[] placed = new boolean[table.valueCount()];
+    IntList added = new IntList();
+    for (int t = 0; t < table.size(); t++) {
+      for (int op = table.start(t), end = table.end(t); op < end; op++) {
+        if (table.kind(op) == READ_LIST && !known[table.value(op)] && writes.ok(t)) {
+          added.truncate(0);
+          for (int list = table.value(op);
+              list != NONE && !known[list];
+              list = table.prefix(list)) {
+            known[list] = true;
+            added.add(list);
+          }
+          Violation found = extend(t, op, added, placed);
+          if (found != null) {
+            return found;
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Takes a read with prefixes that no earlier read had; they are given from the longest. */
+  private @Nullable Violation extend(int t, int op, IntList added, boolean[] placed) {
+    int key = table.key(op);
+    for (int i = 0; i < added.size(); i++) {
+      int element = table.last(added.get(i));
+      if (!writes.committed(writes.writer(element))) {
+        return i == 0
+            ? anomaly(ReadAnomaly.Kind.ABORTED, t, op, element, NONE)
+            : anomaly(ReadAnomaly.Kind.DIRTY_UPDATE, t, op, element, table.last(added.get(i - 1)));
+      }
+    }
+    int first = added.get(added.size() - 1);
+    int other = longest[key] == NONE ? NONE : table.value(longest[key]);
+    if (table.prefix(first) != other) {
+      while (table.prefix(other) != table.prefix(first)) {
+        other = table.prefix(other);
+      }
+      return new ReadAnomaly(
+              ReadAnomaly.Kind.INCOMPATIBLE, t, op, table.last(first), table.last(other))
+          .violation(writes, readers[key]);
+    }
+    longest[key] = op;
+    readers[key] = t;
+    while (added.size() > 0) {
+      int list = added.pop();
+      int element = table.last(list);
+      int before = table.prefix(list) == NONE ? NONE : table.last(table.prefix(list));
+      int own = versions.earlier(element);
+      if (placed[element]) {
+        return anomaly(ReadAnomaly.Kind.DUPLICATE, t, op, element, NONE);
+      }
+      placed[element] = true;
+      if (own != NONE && own != before) {
+        return anomaly(ReadAnomaly.Kind.LOST_APPEND, t, op, element, own);
+      }
+      if (own == NONE && before != NONE && versions.of(before) == NONE) {
+        return Violation.cycle(writes.writer(before), writes.writer(element), t);
+      }
+      if (own == NONE) {
+        int version = version(element, key);
+        previous[version] = lastSeen[key];
+        places[version] = places[lastSeen[key]] + 1;
+        lastSeen[key] = version;
+      }
+    }
+    return null;
+  }
+
+  /** The version that an element is a part of. */
+  private int version(int element, int key) {
+    int version = versions.of(element);
+    if (version == NONE) {
+      version = versions.start(writes.writer(element));
+      while (versions.key(version) != key) {
+        version++;
+      }
+    }
+    return version;
+  }
+
+  private Violation anomaly(ReadAnomaly.Kind kind, int t, int op, int value, int other) {
+    return new ReadAnomaly(kind, t, op, value, other).violation(writes, NONE);
+  }
+}

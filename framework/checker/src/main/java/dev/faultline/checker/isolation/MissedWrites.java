@@ -1,0 +1,162 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+/**
+ * Finds the cycles that parallel snapshot isolation forbids, those with one anti-dependency, during
+ * the replay of a {@link VersionSearch}: a transaction depends on a writer whose version it did not
+ * see. Only what was replayed since the version that it saw is searched.
+ */
+final class MissedWrites {
+  private final VersionChains chains;
+  private final Reads reads;
+  private final Versions versions;
+  private final DependencyGraph graph;
+  private final DynamicOrder order;
+  private final int[] current;
+  private final int[] previous;
+
+  /** By key: the oldest version that the transaction at hand read, or {@code NONE}. */
+  private final int[] seen;
+
+  /** By node: the last search that reached it, from which node, and by which chain of that. */
+  private final int[] searches;
+
+  private final int[] successors;
+  private final int[] overwrites;
+  private final IntList queue = new IntList();
+  private final IntList pairs = new IntList();
+  private final IntList transactions = new IntList();
+  private int search;
+  private int low;
+
+  /**
+   * @param current by key, the chain that began last in the replay
+   * @param previous by chain, the one that began before it
+   */
+  MissedWrites(
+      VersionChains chains,
+      DependencyGraph graph,
+      DynamicOrder order,
+      int[] current,
+      int[] previous) {
+    this.chains = chains;
+    this.graph = graph;
+    this.order = order;
+    this.current = current;
+    this.previous = previous;
+    reads = chains.reads;
+    versions = reads.versions;
+    seen = IntList.none(current.length);
+    searches = new int[graph.nodeCount()];
+    successors = new int[searches.length];
+    overwrites = new int[searches.length];
+  }
+
+  /** Whether the transaction that was replayed last closes such a cycle. */
+  boolean find(int t) {
+    low = order.position(t);
+    for (int read = reads.start(t); read < reads.end(t); read++) {
+      int version = reads.version(read);
+      int key = versions.key(version);
+      int next = successor(version);
+      if (next != NONE && (seen[key] == NONE || position(version) < position(seen[key]))) {
+        seen[key] = version;
+        low = Math.min(low, position(next));
+      }
+    }
+    boolean found = low < order.position(t) && searchFrom(t);
+    for (int read = reads.start(t); read < reads.end(t); read++) {
+      seen[versions.key(reads.version(read))] = NONE;
+    }
+    return found;
+  }
+
+  /** The orders that the cycle needs: an earlier chain, a later one, and so on. */
+  IntList pairs() {
+    return pairs;
+  }
+
+  int[] transactions() {
+    return transactions.toArray();
+  }
+
+  private int successor(int version) {
+    int next = chains.next(version);
+    if (next == NONE) {
+      for (int c = current[versions.key(version)]; c != chains.chain(version); c = previous[c]) {
+        next = c;
+      }
+    }
+    return next;
+  }
+
+  private int position(int version) {
+    return versions.writer(version) == NONE ? -1 : order.position(versions.writer(version));
+  }
+
+  /** Follows known edges before those of the present order of chains. */
+  private boolean searchFrom(int t) {
+    search++;
+    queue.truncate(0);
+    reach(t, NONE, NONE);
+    int next = 0;
+    for (int i = 0; i < queue.size(); i++) {
+      while (next < queue.size()) {
+        int node = queue.get(next++);
+        if (node != t && graph.transaction(node) != NONE && isMissed(node)) {
+          return true;
+        }
+        for (int edge = graph.first(node); edge != NONE; edge = graph.next(edge)) {
+          if (order.literal(edge) == NONE) {
+            reach(graph.source(edge), node, NONE);
+          }
+        }
+      }
+      int node = queue.get(i);
+      if (graph.transaction(node) != NONE) {
+        for (int chain = versions.start(node); chain < versions.end(node); chain++) {
+          if (chains.begins(chain) && previous[chain] != versions.key(chain)) {
+            reach(versions.writer(chains.last(previous[chain])), node, chain);
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private void reach(int node, int successor, int chain) {
+    if (searches[node] != search && order.position(node) >= low) {
+      searches[node] = search;
+      successors[node] = successor;
+      overwrites[node] = chain;
+      queue.add(node);
+    }
+  }
+
+  private boolean isMissed(int writer) {
+    for (int version = versions.start(writer); version < versions.end(writer); version++) {
+      int read = seen[versions.key(version)];
+      if (read != NONE && position(read) < order.position(writer)) {
+        pairs.truncate(0);
+        transactions.truncate(0);
+        addPair(chains.chain(read), chains.chain(version));
+        for (int node = writer; node != NONE; node = successors[node]) {
+          transactions.add(graph.transaction(node));
+          if (overwrites[node] != NONE) {
+            addPair(previous[overwrites[node]], overwrites[node]);
+          }
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void addPair(int first, int second) {
+    if (first != second && versions.writer(first) != NONE) {
+      pairs.add(first);
+      pairs.add(second);
+    }
+  }
+}

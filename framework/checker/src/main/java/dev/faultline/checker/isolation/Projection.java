@@ -1,0 +1,85 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.APPEND;
+import static dev.faultline.history.TransactionTable.NONE;
+import static dev.faultline.history.TransactionTable.READ_LIST;
+import static dev.faultline.history.TransactionTable.WRITE;
+
+import dev.faultline.history.TransactionTable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parts of a history. A part has every level that the whole has, so a violation in a part is one of
+ * the whole.
+ */
+final class Projection {
+  private Projection() {}
+
+  /** Some transactions, given in order, without what they read from the others. */
+  static TransactionTable onto(Writes writes, int[] transactions) {
+    return of(
+        writes,
+        transactions,
+        writer -> writer == NONE || Arrays.binarySearch(transactions, writer) >= 0);
+  }
+
+  /**
+   * All transactions with their numbers, without what they read of ambiguous values.
+   *
+   * @param writers whose values are kept in reads; {@code NONE} stands for nobody's
+   */
+  static TransactionTable reading(Writes writes, IntPredicate writers) {
+    return of(writes, IntStream.range(0, writes.table.size()).toArray(), writers);
+  }
+
+  private static TransactionTable of(Writes writes, int[] transactions, IntPredicate writers) {
+    TransactionTable table = writes.table;
+    boolean timed = table.timed();
+    TransactionTable.Builder part = new TransactionTable.Builder(timed);
+    for (int t : transactions) {
+      for (int op = table.start(t); op < table.end(t); op++) {
+        copy(writes, op, writers, part);
+      }
+      part.end(
+          table.session(t),
+          table.outcome(t),
+          timed ? table.invoked(t) : 0,
+          timed ? table.returned(t) : 0);
+    }
+    return part.build();
+  }
+
+  private static void copy(
+      Writes writes, int op, IntPredicate writers, TransactionTable.Builder part) {
+    TransactionTable table = writes.table;
+    int key = table.key(op);
+    int value = table.value(op);
+    byte kind = table.kind(op);
+    if (kind == WRITE) {
+      part.write(table.keyObject(key), table.valueObject(value));
+    } else if (kind == READ_LIST) {
+      List<@Nullable Object> kept = new ArrayList<>();
+      for (int list = value; list != NONE; list = table.prefix(list)) {
+        int element = table.last(list);
+        if (!writes.ambiguous(key, element) && writers.test(writes.writer(element))) {
+          kept.add(table.valueObject(element));
+        }
+      }
+      Collections.reverse(kept);
+      part.read(table.keyObject(key), kept);
+    } else if (kind == APPEND) {
+      if (writes.ambiguousRead() == NONE || !writes.ambiguous(key, value)) {
+        part.append(table.keyObject(key), table.valueObject(value));
+      }
+    } else if (!writes.ambiguous(key, value)
+        && (value == NONE || writers.test(writes.writer(value)))) {
+      part.read(table.keyObject(key), table.valueObject(value));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package dev.faultline.checker.isolation;
+
+import dev.faultline.checker.isolation.Transaction.Access;
+import dev.faultline.history.TransactionTable;
+import java.util.Objects;
+import java.util.function.IntFunction;
+
+/**
+ * A read that no order of transactions explains.
+ *
+ * @param reader the transaction
+ * @param read its micro-operation
+ * @param value the value or element that is wrong
+ * @param other a second value, as the kind says
+ */
+record ReadAnomaly(Kind kind, int reader, int read, int value, int other) {
+  /** The sentence follows the read; 1 and 3 are the values, and 2 and 4 their writers. */
+  enum Kind {
+    GARBAGE("garbage-read", "Garbage read", "but no transaction of the history wrote %1$s there"),
+    ABORTED("G1a", "Aborted read (G1a)", "but %1$s is from %2$s, which failed"),
+    DIRTY_UPDATE(
+        "dirty-update", "Dirty update", "so %4$s appended %3$s to the %1$s of %2$s, which failed"),
+    INTERMEDIATE(
+        "G1b",
+        "Intermediate read (G1b)",
+        "but %2$s changed the key again after %1$s, before it committed"),
+    FUTURE("future-read", "Future read", "and wrote %1$s only afterwards"),
+    INTERNAL(
+        "internal", "Internal inconsistency", "which does not agree with its own write of %3$s"),
+    DUPLICATE("duplicate-append", "Duplicate append", "with %1$s twice, which %2$s appended once"),
+    LOST_APPEND(
+        "lost-append", "Lost append", "where %1$s lacks the %3$s that %2$s had appended before it"),
+    INCOMPATIBLE(
+        "incompatible-order",
+        "Incompatible orders",
+        "with %1$s at the place where another read has %3$s");
+
+    final String clause;
+    private final String title;
+    private final String sentence;
+
+    Kind(String clause, String title, String sentence) {
+      this.clause = clause;
+      this.title = title;
+      this.sentence = sentence;
+    }
+  }
+
+  /** With the reader, the writers of both values, and one more transaction or {@code NONE}. */
+  Violation violation(Writes writes, int also) {
+    return new Violation(this, reader, writes.writer(value), writes.writer(other), also);
+  }
+
+  String sentence(Writes writes, IntFunction<String> names) {
+    TransactionTable table = writes.table;
+    Object wrong = table.valueObject(value);
+    return "%s: %s read %s, %s."
+        .formatted(
+            kind.title,
+            names.apply(reader),
+            Access.of(writes, read).found(element -> Objects.equals(element, wrong)),
+            kind.sentence.formatted(
+                Transaction.text(wrong),
+                names.apply(writes.writer(value)),
+                Transaction.text(table.valueObject(other)),
+                names.apply(writes.writer(other))));
+  }
+}

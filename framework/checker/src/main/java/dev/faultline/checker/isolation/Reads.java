@@ -1,0 +1,120 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.APPEND;
+import static dev.faultline.history.TransactionTable.NONE;
+import static dev.faultline.history.TransactionTable.READ_LIST;
+import static dev.faultline.history.TransactionTable.WRITE;
+
+import dev.faultline.history.TransactionTable;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The version that each external read returned. A read of a register after an own write is not
+ * external. That of a list is: it returned the version before the reader's own appends.
+ */
+final class Reads {
+  final Versions versions;
+  final ListOrder lists;
+  private final TransactionTable table;
+  private final int[] starts;
+  private final IntList returned;
+  private @Nullable Violation violation;
+  private @Nullable Groups readers;
+
+  Reads(Versions versions) {
+    this.versions = versions;
+    table = versions.table;
+    lists = new ListOrder(versions);
+    violation = lists.violation();
+    starts = new int[table.size() + 1];
+    returned = new IntList(versions.writes.readCount());
+    int[] lastWrites = IntList.none(table.keyCount());
+    for (int t = 0; t < table.size() && violation == null; t++) {
+      if (versions.writes.ok(t)) {
+        add(t, lastWrites);
+      }
+      starts[t + 1] = returned.size();
+    }
+  }
+
+  private void add(int t, int[] lastWrites) {
+    int start = table.start(t);
+    for (int op = start, end = table.end(t); op < end && violation == null; op++) {
+      int key = table.key(op);
+      int value = table.value(op);
+      byte kind = table.kind(op);
+      int own = lastWrites[key];
+      if (kind == WRITE || kind == APPEND) {
+        lastWrites[key] = op;
+        continue;
+      }
+      int last = kind == READ_LIST ? table.last(value) : value;
+      if (own < start || own > op) {
+        external(t, op, last);
+      } else if (last != table.value(own)) {
+        anomaly(ReadAnomaly.Kind.INTERNAL, t, op, last, table.value(own));
+      } else if (kind == READ_LIST) {
+        while (value != NONE && versions.writes.writer(table.last(value)) == t) {
+          value = table.prefix(value);
+        }
+        external(t, op, value == NONE ? NONE : table.last(value));
+      }
+    }
+  }
+
+  private void external(int t, int op, int value) {
+    int version = value == NONE ? table.key(op) : versions.of(value);
+    int writer = versions.writes.writer(value);
+    if (writer == t) {
+      anomaly(ReadAnomaly.Kind.FUTURE, t, op, value, NONE);
+    } else if (version != NONE) {
+      returned.add(version);
+    } else if (versions.writes.committed(writer)) {
+      anomaly(ReadAnomaly.Kind.INTERMEDIATE, t, op, value, NONE);
+    } else {
+      anomaly(ReadAnomaly.Kind.ABORTED, t, op, value, NONE);
+    }
+  }
+
+  private void anomaly(ReadAnomaly.Kind kind, int t, int op, int value, int other) {
+    violation = new ReadAnomaly(kind, t, op, value, other).violation(versions.writes, NONE);
+  }
+
+  /** Why some read returned no committed version; then nothing else here is complete. */
+  @Nullable Violation violation() {
+    return violation;
+  }
+
+  int count() {
+    return returned.size();
+  }
+
+  /** The first external read of a transaction; the others follow in program order. */
+  int start(int transaction) {
+    return starts[transaction];
+  }
+
+  /** One more than its last. */
+  int end(int transaction) {
+    return starts[transaction + 1];
+  }
+
+  int version(int read) {
+    return returned.get(read);
+  }
+
+  /** The transactions that read each version. */
+  Groups readers() {
+    Groups known = readers;
+    if (known == null) {
+      int[] owners = new int[count()];
+      for (int t = 0; t < table.size(); t++) {
+        Arrays.fill(owners, start(t), end(t), t);
+      }
+      known = new Groups(versions.count(), count(), this::version, read -> owners[read]);
+      readers = known;
+    }
+    return known;
+  }
+}

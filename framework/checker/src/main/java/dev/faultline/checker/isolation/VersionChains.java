@@ -1,0 +1,123 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Versions that follow each other directly, at the levels that forbid lost updates: those that a
+ * list shows, and one whose writer read the one before it. A chain is named by its first version.
+ * The chain of the initial version comes first; the order of the others is open (the combined
+ * writes of Cobra: Tan et al., 2020).
+ */
+final class VersionChains {
+  final Reads reads;
+  private final Versions versions;
+  private final int[] next;
+  private final int[] previous;
+  private final int[] chains;
+  private final int[] lasts;
+  private @Nullable Violation violation;
+
+  VersionChains(Reads reads) {
+    this.reads = reads;
+    versions = reads.versions;
+    next = IntList.none(versions.count());
+    previous = IntList.none(versions.count());
+    chains = IntList.none(versions.count());
+    lasts = new int[versions.count()];
+    int[] written = IntList.none(versions.table.keyCount());
+    for (int t = 0; t < versions.table.size(); t++) {
+      linkUpdates(t, written);
+    }
+    for (int version = 0; version < next.length; version++) {
+      if (reads.lists.previous(version) != NONE) {
+        link(reads.lists.previous(version), version);
+      }
+    }
+    for (int first = 0; first < next.length; first++) {
+      for (int v = first; v != NONE && previous[first] == NONE; v = next[v]) {
+        chains[v] = first;
+        lasts[first] = v;
+      }
+    }
+  }
+
+  private void linkUpdates(int t, int[] written) {
+    for (int version = versions.start(t); version < versions.end(t); version++) {
+      written[versions.key(version)] = version;
+    }
+    for (int read = reads.start(t); read < reads.end(t); read++) {
+      int own = written[versions.key(reads.version(read))];
+      if (own >= versions.start(t)) {
+        link(reads.version(read), own);
+      }
+    }
+  }
+
+  private void link(int before, int after) {
+    if (next[before] == NONE && previous[after] == NONE) {
+      next[before] = after;
+      previous[after] = before;
+    } else if (next[before] != after && violation == null) {
+      int rival = next[before] == NONE ? previous[after] : next[before];
+      violation =
+          Violation.cycle(versions.writer(after), versions.writer(rival), versions.writer(before));
+    }
+  }
+
+  /** A version with two successors or two predecessors. */
+  @Nullable Violation violation() {
+    return violation;
+  }
+
+  /** The version directly after one, or {@code NONE}. */
+  int next(int version) {
+    return next[version];
+  }
+
+  /** The chain of a version; {@code NONE} if versions follow each other in a circle. */
+  int chain(int version) {
+    return chains[version];
+  }
+
+  int last(int chain) {
+    return lasts[chain];
+  }
+
+  /** Whether a version is the first of its chain. */
+  boolean begins(int version) {
+    return previous[version] == NONE;
+  }
+
+  /** Adds the write-write dependencies that hold in every order of the chains. */
+  void addWrites(DependencyGraph graph) {
+    for (int version = versions.start(0); version < next.length; version++) {
+      int before = begins(version) ? lasts[versions.key(version)] : previous[version];
+      graph.add(versions.writer(before), graph.begin(versions.writer(version)));
+    }
+  }
+
+  /** Adds the anti-dependencies that hold in every order of the chains. */
+  void addAntiDependencies(DependencyGraph graph) {
+    // By key: a node between the readers of the initial chain and all other chains.
+    int[] joints = IntList.none(versions.table.keyCount());
+    for (int t = 0; t < versions.table.size(); t++) {
+      for (int read = reads.start(t); read < reads.end(t); read++) {
+        int version = reads.version(read);
+        int key = versions.key(version);
+        if (version == lasts[key]) {
+          joints[key] = joints[key] == NONE ? graph.addNode() : joints[key];
+          graph.add(graph.begin(t), joints[key]);
+        } else if (next[version] != NONE && versions.writer(next[version]) != t) {
+          graph.add(graph.begin(t), versions.writer(next[version]));
+        }
+      }
+    }
+    for (int version = versions.start(0); version < next.length; version++) {
+      if (begins(version)) {
+        graph.add(joints[versions.key(version)], versions.writer(version));
+      }
+    }
+  }
+}

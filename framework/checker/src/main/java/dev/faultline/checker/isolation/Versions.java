@@ -1,0 +1,145 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.APPEND;
+import static dev.faultline.history.TransactionTable.NONE;
+import static dev.faultline.history.TransactionTable.WRITE;
+
+import dev.faultline.history.TransactionTable;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The versions of all keys. A version is what a committed transaction left in a key. The initial
+ * version of a key has the number of that key; the others follow in the order of their writers.
+ */
+final class Versions {
+  final Writes writes;
+  final TransactionTable table;
+  private final int[] starts;
+  private final int[] keys;
+  private final int[] writers;
+
+  /** By value: its version, if it is the last that its writer put into the key. */
+  private final int[] byValue;
+
+  /** By element: the one that its writer appended to the key before it. */
+  private final int[] earlier;
+
+  private int count;
+  private int @Nullable [] schedule;
+
+  Versions(Writes writes) {
+    this.writes = writes;
+    table = writes.table;
+    starts = new int[table.size() + 1];
+    count = table.keyCount();
+    keys = new int[count + writes.writeCount()];
+    writers = IntList.none(keys.length);
+    byValue = IntList.none(table.valueCount());
+    earlier = IntList.none(table.listCount() == 0 ? 0 : table.valueCount());
+    for (int key = 0; key < count; key++) {
+      keys[key] = key;
+    }
+    int[] lastVersions = IntList.none(count);
+    int[] lastValues = new int[count];
+    for (int t = 0; t < table.size(); t++) {
+      starts[t] = count;
+      if (writes.committed(t)) {
+        add(t, lastVersions, lastValues);
+      }
+    }
+    starts[table.size()] = count;
+  }
+
+  private void add(int t, int[] lastVersions, int[] lastValues) {
+    for (int op = table.start(t), end = table.end(t); op < end; op++) {
+      byte kind = table.kind(op);
+      if (kind != WRITE && kind != APPEND) {
+        continue;
+      }
+      int key = table.key(op);
+      int value = table.value(op);
+      if (lastVersions[key] < starts[t]) {
+        keys[count] = key;
+        writers[count] = t;
+        lastVersions[key] = count++;
+      } else if (lastValues[key] != NONE) {
+        byValue[lastValues[key]] = NONE;
+        if (kind == APPEND && earlier.length > 0) {
+          earlier[value] = lastValues[key];
+        }
+      }
+      lastValues[key] = value;
+      if (value != NONE) {
+        byValue[value] = lastVersions[key];
+      }
+    }
+  }
+
+  int count() {
+    return count;
+  }
+
+  /** The first version that a transaction wrote. */
+  int start(int transaction) {
+    return starts[transaction];
+  }
+
+  /** One more than its last. */
+  int end(int transaction) {
+    return starts[transaction + 1];
+  }
+
+  int key(int version) {
+    return keys[version];
+  }
+
+  /** {@code NONE} for an initial version. */
+  int writer(int version) {
+    return writers[version];
+  }
+
+  /** The version that a value completes; {@code NONE} if it is intermediate or not committed. */
+  int of(int value) {
+    return byValue[value];
+  }
+
+  /** The element that the writer of this one appended to the key before it, or {@code NONE}. */
+  int earlier(int element) {
+    return earlier[element];
+  }
+
+  /** The versions of each key but the initial one, in the given order of all transactions. */
+  Groups byKey(int[] transactions) {
+    IntList all = new IntList(count);
+    for (int t : transactions) {
+      for (int version = start(t); version < end(t); version++) {
+        all.add(version);
+      }
+    }
+    return new Groups(table.keyCount(), all.size(), i -> keys[all.get(i)], all::get);
+  }
+
+  /**
+   * All transactions in the order of their returns. Without times it is an estimate: that all
+   * sessions began together and ended together.
+   */
+  int[] schedule() {
+    int[] known = schedule;
+    if (known == null) {
+      long[] times = new long[table.size()];
+      if (table.timed()) {
+        Arrays.setAll(times, table::returned);
+      } else {
+        int[] lengths = new int[table.sessionCount()];
+        for (int t = 0; t < times.length; t++) {
+          times[t] = ++lengths[table.session(t)];
+        }
+        Arrays.setAll(times, t -> (times[t] << 31) / lengths[table.session(t)]);
+      }
+      known = IntList.sortedBy(times);
+      schedule = known;
+    }
+    return known;
+  }
+}

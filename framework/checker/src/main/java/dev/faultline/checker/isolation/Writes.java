@@ -1,0 +1,165 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.APPEND;
+import static dev.faultline.history.TransactionTable.NONE;
+import static dev.faultline.history.TransactionTable.READ;
+import static dev.faultline.history.TransactionTable.READ_LIST;
+import static dev.faultline.history.TransactionTable.WRITE;
+
+import dev.faultline.history.Outcome;
+import dev.faultline.history.TransactionTable;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who wrote each value, and which transactions committed. One whose outcome is unknown counts as
+ * committed only if a value of it was read: leaving out a transaction that nobody saw never breaks
+ * a level.
+ */
+final class Writes {
+  private static final int REGISTER = 1;
+  private static final int LIST = 2;
+  private static final int ERASED = 4;
+
+  final TransactionTable table;
+  private final int[] writers;
+  private final byte[] uses;
+  private final BitSet repeated = new BitSet();
+
+  /** By transaction: one that shows that it committed, which is itself if it is ok. */
+  private final int[] confirmations;
+
+  private int writeCount;
+  private int readCount;
+  private int ambiguousRead = NONE;
+  private @Nullable Violation garbage;
+
+  Writes(TransactionTable table) {
+    this.table = table;
+    writers = IntList.none(table.valueCount());
+    uses = new byte[table.keyCount()];
+    confirmations = IntList.none(table.size());
+    for (int t = 0; t < table.size(); t++) {
+      addWrites(t);
+    }
+    boolean[] seen = new boolean[table.listCount()];
+    for (int t = 0; t < table.size(); t++) {
+      if (ok(t)) {
+        addReads(t, seen);
+      }
+    }
+  }
+
+  private void addWrites(int t) {
+    Outcome outcome = table.outcome(t);
+    confirmations[t] = outcome == Outcome.OK ? t : NONE;
+    for (int op = table.start(t), end = table.end(t); op < end; op++) {
+      byte kind = table.kind(op);
+      if (kind != WRITE && kind != APPEND) {
+        continue;
+      }
+      writeCount++;
+      int value = table.value(op);
+      use(table.key(op), kind == WRITE ? REGISTER : LIST);
+      if (value == NONE) {
+        use(table.key(op), outcome == Outcome.FAIL ? 0 : ERASED);
+      } else if (writers[value] == NONE || table.outcome(writers[value]) == Outcome.FAIL) {
+        writers[value] = t;
+      } else if (outcome != Outcome.FAIL && (writers[value] != t || kind == APPEND)) {
+        repeated.set(value);
+      }
+    }
+  }
+
+  private void use(int key, int use) {
+    uses[key] = (byte) (uses[key] | use);
+  }
+
+  private void addReads(int t, boolean[] seen) {
+    for (int op = table.start(t), end = table.end(t); op < end; op++) {
+      int value = table.value(op);
+      if (table.kind(op) == READ) {
+        readCount++;
+        use(table.key(op), value == NONE ? 0 : REGISTER);
+        observe(t, op, value);
+      } else if (table.kind(op) == READ_LIST) {
+        readCount++;
+        use(table.key(op), LIST);
+        for (int list = value; list != NONE && !seen[list]; list = table.prefix(list)) {
+          seen[list] = true;
+          observe(t, op, table.last(list));
+        }
+      }
+    }
+  }
+
+  private void observe(int reader, int read, int value) {
+    int writer = writer(value);
+    if (ambiguous(table.key(read), value)) {
+      ambiguousRead = ambiguousRead == NONE ? read : ambiguousRead;
+    } else if (writer != NONE) {
+      if (confirmations[writer] == NONE && table.outcome(writer) == Outcome.INFO) {
+        confirmations[writer] = reader;
+      }
+    } else if (value != NONE && garbage == null) {
+      garbage =
+          new ReadAnomaly(ReadAnomaly.Kind.GARBAGE, reader, read, value, NONE)
+              .violation(this, NONE);
+    }
+  }
+
+  /** Who wrote a value, or {@code NONE}. After a retry it is the attempt that did not fail. */
+  int writer(int value) {
+    return value == NONE ? NONE : writers[value];
+  }
+
+  /** Whether a value does not tell its writer: it was written twice, or it is a written nil. */
+  boolean ambiguous(int key, int value) {
+    return value == NONE ? (uses[key] & ERASED) != 0 : repeated.get(value);
+  }
+
+  /** The first read of such a value, or {@code NONE}. */
+  int ambiguousRead() {
+    return ambiguousRead;
+  }
+
+  /** The first read of a value that nobody wrote. */
+  @Nullable Violation garbage() {
+    return garbage;
+  }
+
+  /** A key that is used both as a register and as a list, or {@code NONE}. */
+  int mixedKey() {
+    for (int key = 0; key < uses.length; key++) {
+      if (isList(key) && (uses[key] & REGISTER) != 0) {
+        return key;
+      }
+    }
+    return NONE;
+  }
+
+  boolean isList(int key) {
+    return (uses[key] & LIST) != 0;
+  }
+
+  boolean ok(int transaction) {
+    return confirmations[transaction] == transaction;
+  }
+
+  boolean committed(int transaction) {
+    return confirmations[transaction] != NONE;
+  }
+
+  int confirmation(int transaction) {
+    return confirmations[transaction];
+  }
+
+  int writeCount() {
+    return writeCount;
+  }
+
+  /** The reads of transactions that are ok. */
+  int readCount() {
+    return readCount;
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * Decides isolation levels of transactions. Start with {@link
+ * dev.faultline.checker.isolation.IsolationChecker}.
+ *
+ * <p>{@code Writes}, {@code Versions}, {@code ListOrder} and {@code Reads} infer who read from
+ * whom. {@code Analysis} chooses the algorithm of a level: {@code AtomicVisibility}, {@code
+ * CausalVisibility} or {@code VersionSearch}. {@code Counterexample} shrinks a violation, {@code
+ * CycleProof} proves it again, and {@code Explanation} puts it into words.
+ */
+@NullMarked
+package dev.faultline.checker.isolation;
+
+import org.jspecify.annotations.NullMarked;
