@@ -1,11 +1,13 @@
 package dev.faultline.cli;
 
 import dev.faultline.checker.Budget;
+import dev.faultline.checker.isolation.IsolationLevel;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.judge.Judgement;
 import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.RunResult;
 import dev.faultline.history.formats.Format;
+import dev.faultline.history.formats.Meaning;
 import dev.faultline.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +30,8 @@ import picocli.CommandLine.Spec;
     name = "check",
     sortOptions = false,
     description = {
-      "Check recorded histories for linearizability, and recorded runs for all their "
-          + "properties.%n",
+      "Check recorded histories for linearizability or isolation, and recorded runs for all "
+          + "their properties.%n",
       "A history may be in any of the formats below, compressed with gzip or not. "
           + "Its model, the kind of object that it is about, is guessed unless --model "
           + "names one. Folders are searched for histories. A run directory, or the "
@@ -46,10 +48,15 @@ import picocli.CommandLine.Spec;
           + "unique-ids.",
       "%nFormats (docs/formats.md describes them): jsonl (Faultline), edn, "
           + "history-txt and jepsen-log (Jepsen), json (elle-cli), etcd-log and kv-log "
-          + "(Porcupine), limo, polylin, fptlin. Transactions in plume, awdit, cobra or "
-          + "dbcop are recognised but not judged.",
+          + "(Porcupine), limo, polylin, fptlin; for transactions also plume, awdit, cobra "
+          + "and dbcop.",
+      "%nIsolation levels (docs/isolation.md defines them): read-uncommitted, read-committed, "
+          + "cursor-stability, monotonic-atomic-view, read-atomic, causal, "
+          + "parallel-snapshot-isolation, snapshot-isolation, repeatable-read, serializable. "
+          + "The prefix strong-session- adds the order of sessions, strict- that of real time.",
       "%nExamples:",
       "  faultline check etcd_001.log --explain",
+      "  faultline check append.edn --isolation snapshot-isolation --explain",
       "  faultline check histories/ --budget 10s --verify",
       "  faultline check queue.edn --model bounded-queue --param capacity=8",
       "  faultline check runs/20261123-142210-grants-no-fencing",
@@ -73,6 +80,14 @@ final class CheckCommand implements Callable<Integer> {
           "The kind of object that the operations are about. Default: guessed from the "
               + "format and the functions.")
   private @Nullable String model;
+
+  @Option(
+      names = "--isolation",
+      paramLabel = "LEVEL",
+      description =
+          "Judge transactions by this isolation level. Default: the level that is usual for "
+              + "the format; the strongest that holds is named too.")
+  private @Nullable String isolation;
 
   @Option(
       names = "--property",
@@ -163,7 +178,9 @@ final class CheckCommand implements Callable<Integer> {
     List<Map<String, @Nullable Object>> all = new ArrayList<>();
     int worst = 0;
     String gap = "";
-    HistoryPaths found = new HistoryPaths(properties, asked.format());
+    HistoryPaths found =
+        new HistoryPaths(
+            isolation == null ? properties : List.of(Meaning.ISOLATION), asked.format());
     List<HistoryPaths.Item> items = found.items(paths);
     if (report != null && (items.size() != 1 || items.get(0).kind() != HistoryPaths.Kind.HISTORY)) {
       throw usage(
@@ -196,6 +213,7 @@ final class CheckCommand implements Callable<Integer> {
   record Asked(
       @Nullable Format format,
       @Nullable String model,
+      @Nullable IsolationLevel isolation,
       Map<String, String> params,
       long until,
       Duration time,
@@ -227,8 +245,15 @@ final class CheckCommand implements Callable<Integer> {
     if (model != null && !properties.isEmpty()) {
       throw usage("--model says what to judge by, and --property too; give one of them");
     }
+    if (isolation != null && (model != null || !properties.isEmpty())) {
+      throw usage(
+          "--isolation says what to judge by, and %s too; give one of them"
+              .formatted(model != null ? "--model" : "--property"));
+    }
+    IsolationLevel level = isolation == null ? null : IsolationLevel.of(isolation);
     Format known = format == null ? null : Format.of(format);
-    return new Asked(known, model, params, until, budget, memory, threads, verify, explain, report);
+    return new Asked(
+        known, model, level, params, until, budget, memory, threads, verify, explain, report);
   }
 
   /** What became of one path. */
@@ -253,7 +278,8 @@ final class CheckCommand implements Callable<Integer> {
                 path + ": no history is in this folder; name a file to see why it is none");
         case MISUSED ->
             throw new EnvironmentException(
-                path + ": --property judges a history file; name the file in this directory");
+                "%s: %s judges a history file; name the file in this directory"
+                    .formatted(path, isolation == null ? "--property" : "--isolation"));
       };
     } catch (RuntimeException e) {
       return trouble(path, e);

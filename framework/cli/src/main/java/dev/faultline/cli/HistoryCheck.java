@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.checker.Certificate;
 import dev.faultline.checker.ImportedCheck;
 import dev.faultline.checker.Verdict;
+import dev.faultline.checker.isolation.IsolationLevel;
 import dev.faultline.harness.IoErrors;
 import dev.faultline.history.HistoryException;
 import dev.faultline.history.formats.Formats;
@@ -58,7 +59,12 @@ final class HistoryCheck {
     if (model != null) {
       params.put("model", model);
     }
-    ImportedCheck check = ImportedCheck.of(read, params, asked.budgets());
+    IsolationLevel level = asked.isolation();
+    if (level != null) {
+      params.put("level", level.id());
+    }
+    String property = level == null ? null : Meaning.ISOLATION;
+    ImportedCheck check = ImportedCheck.of(read, property, params, asked.budgets());
     long millis = (System.nanoTime() - from) / 1_000_000;
     Path page = asked.report();
     if (page != null) {
@@ -93,14 +99,16 @@ final class HistoryCheck {
   private String text(Imported read, ImportedCheck check, long millis, @Nullable String verified) {
     StringBuilder out = new StringBuilder();
     Verdict verdict = check.verdict();
-    Object model = check.params().get("model");
+    boolean isolation = check.property().equals(Meaning.ISOLATION);
+    Object model = check.params().get(isolation ? "level" : "model");
     out.append(
-        "%-7s  %s  %s, %,d operations, %,d ms"
+        "%-7s  %s  %s, %,d %s, %,d ms"
             .formatted(
                 Verdicts.status(check).toUpperCase(Locale.ROOT),
                 TerminalText.path(file),
                 model == null ? check.property() : model,
                 read.history().operations().size(),
+                isolation ? "transactions" : "operations",
                 millis));
     switch (verdict) {
       case Verdict.Valid v -> {
@@ -110,7 +118,8 @@ final class HistoryCheck {
       case Verdict.Invalid i -> out.append(": ").append(i.witness().sentence());
     }
     if (check.remark() != null) {
-      out.append(": ").append(check.remark());
+      out.append(
+          verdict instanceof Verdict.Valid ? ": " + check.remark() : " (" + check.remark() + ")");
     }
     if (verified != null) {
       out.append("; ").append(verified);

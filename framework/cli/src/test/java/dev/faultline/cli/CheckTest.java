@@ -186,8 +186,8 @@ class CheckTest {
     Shell.Answer answer = judged(dir.resolve("some"));
     assertThat(answer.exit()).isEqualTo(1);
     assertThat(answer.out().lines().map(line -> line.replaceAll(" .*", "")))
-        .containsExactly("INVALID", "VALID", "UNKNOWN");
-    assertThat(answer.out()).contains("no checker for isolation");
+        .containsExactly("INVALID", "VALID", "VALID");
+    assertThat(answer.out()).contains("strongest level: strong-session-serializable");
     assertThat(answer.err())
         .contains("broken.log, line 2: the line's end, want the stamp of the return")
         .contains("1 file of no known format passed over");
