@@ -1,5 +1,7 @@
 package dev.faultline.reports;
 
+import dev.faultline.checker.Verdict;
+import dev.faultline.harness.judge.Judgement.Finding;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -29,6 +31,15 @@ record Anomaly(String title, List<String> laws, List<String> pillars) {
     }
     String[] parts = known.split("\\|");
     return new Anomaly(parts[0].strip(), list(parts[1]), list(parts[2]));
+  }
+
+  /** The title of a finding; the clause is added where it is the name of an isolation anomaly. */
+  static String title(Finding finding) {
+    String title = of(finding.property(), finding.summary()).title();
+    return finding.verdict() instanceof Verdict.Invalid invalid
+            && invalid.witness().hasTransactions()
+        ? title + ": " + invalid.clause()
+        : title;
   }
 
   private static List<String> list(String text) {

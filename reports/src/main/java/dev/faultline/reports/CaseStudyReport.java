@@ -47,10 +47,7 @@ public final class CaseStudyReport implements Report {
     Finding told = Findings.of(input.judgement()).told();
     String target = input.run().targetName();
     return switch (input.judgement().status()) {
-      case INVALID ->
-          told == null
-              ? target
-              : Anomaly.of(told.property(), told.summary()).title() + " (" + target + ")";
+      case INVALID -> told == null ? target : Anomaly.title(told) + " (" + target + ")";
       case VALID -> target + " keeps its promises" + under(input.run());
       case VOID, UNKNOWN -> target + ": nothing was proven";
     };
@@ -73,8 +70,13 @@ public final class CaseStudyReport implements Report {
     verdict(md, input, story);
     if (story != null) {
       Mermaid diagrams = new Mermaid(input, story, Circumstances.of(input, story).told());
-      md.code("mermaid", diagrams.sequence());
-      md.code("mermaid", diagrams.timeline());
+      md.code(
+          "mermaid",
+          story.witness().hasTransactions() ? diagrams.flowchart() : diagrams.sequence());
+      dependencies(md, story);
+      if (story.witness().timed()) {
+        md.code("mermaid", diagrams.timeline());
+      }
     }
     properties(md, judgement.findings());
     if (story != null) {
@@ -171,6 +173,18 @@ public final class CaseStudyReport implements Report {
       rows.add(List.of(f.property(), f.summary(), word + counts, Findings.says(f.verdict())));
     }
     md.table(List.of("Property", "Guarantee", "Verdict", "Evidence"), rows, "Nothing was judged.");
+  }
+
+  private static void dependencies(Markdown md, WitnessView story) {
+    for (WitnessView.Dependencies group : story.dependencies()) {
+      md.table(
+          List.of(group.title(), "Why"),
+          group.shown().stream().map(edge -> List.of(edge.arrow(), edge.reason())).toList(),
+          "");
+      if (group.omitted() > 0) {
+        md.paragraph(Words.count(group.omitted()) + " more left out; verdict.json has all.");
+      }
+    }
   }
 
   private static void steps(Markdown md, WitnessView story) {

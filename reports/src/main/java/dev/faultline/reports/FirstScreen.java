@@ -47,10 +47,13 @@ final class FirstScreen {
     } else {
       html.open("figure").line();
       WitnessFigure.chart(html, input, story);
+      if (!story.dependencies().isEmpty()) {
+        WitnessFigure.steps(html, story);
+      }
       html.close("figure").line();
       control();
       html.close("main").line();
-      happened(story);
+      aside(story);
     }
     html.close("div").line();
   }
@@ -70,7 +73,9 @@ final class FirstScreen {
       // A history from elsewhere has neither.
       about.addAll(List.of(input.run().environment(), "seed " + input.run().seed()));
     }
-    about.add(Words.seconds(judgement.exercised().durationNanos()));
+    if (RunSection.timed(input)) {
+      about.add(Words.seconds(judgement.exercised().durationNanos()));
+    }
     html.leaf("p", String.join(" · ", about), "class", "meta");
     html.line().open("h1").open("span", "class", "verdict");
     html.text(glyph + "\u00a0" + status).close("span").text(" " + headline).close("h1").line();
@@ -113,7 +118,7 @@ final class FirstScreen {
 
   /** The steps in words, with the numbers of the chart: nothing that matters needs hover. */
   private void happened(WitnessView story) {
-    html.open("aside").line().leaf("h2", "What happened").line().open("ol").line();
+    html.leaf("h2", "What happened").line().open("ol").line();
     List<Witness.Step> steps = story.steps();
     for (Witness.Step step : story.told()) {
       int number = steps.indexOf(step) + 1;
@@ -132,6 +137,15 @@ final class FirstScreen {
       }
     }
     html.close("ol").line();
+  }
+
+  private void aside(WitnessView story) {
+    html.open("aside").line();
+    if (story.dependencies().isEmpty()) {
+      happened(story);
+    } else {
+      DependencyFigure.reasons(html, story);
+    }
     Cause cause = Cause.of(input, story);
     if (cause != null) {
       html.open("div", "class", "cause").leaf("h2", "Why").line();
@@ -193,7 +207,9 @@ final class FirstScreen {
     for (Map.Entry<String, Long> event : new TreeMap<>(done.events()).entrySet()) {
       pair(html, event.getKey(), Words.count(event.getValue()));
     }
-    pair(html, "asked to last", Durations.format(input.run().time()));
+    if (RunSection.timed(input)) {
+      pair(html, "asked to last", Durations.format(input.run().time()));
+    }
     html.close("dl").line();
     html.leaf("p", Words.capital(Words.faults(judgement.faults())) + ".").line();
     list(html, "Broken as well", findings.broken().stream().skip(1).toList());

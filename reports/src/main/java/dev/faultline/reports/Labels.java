@@ -21,6 +21,15 @@ final class Labels {
     return text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";
   }
 
+  /** The same with the ellipsis in the middle, for lists, whose last elements matter most. */
+  static String cutMiddle(String text, int max) {
+    if (text.codePointCount(0, text.length()) <= max) {
+      return text;
+    }
+    return cut(text, max - max / 2)
+        + text.substring(text.offsetByCodePoints(text.length(), -(max / 2)));
+  }
+
   /** Writes as much of a text as fits; nothing when that is too little to read. */
   static void fitted(Html out, String text, double x, double y, double room, String style) {
     int max = (int) (room / CHAR);

@@ -12,11 +12,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A witness as diagrams for Mermaid: who asked whom, and when leaders or holders and faults were
- * active. Only the kinds of diagram and signs are used that all of its versions draw.
+ * A witness as diagrams for Mermaid: who asked whom or how transactions depend on each other, and
+ * when leaders or holders and faults were active. Only the kinds of diagram and signs are used that
+ * all of its versions draw.
  */
 final class Mermaid {
   private static final int MOST_STEPS = 7;
@@ -26,6 +28,7 @@ final class Mermaid {
 
   private static final int MOST_SPANS = 12;
   private static final int LONGEST = 60;
+  private static final Pattern LABEL_SIGN = Pattern.compile("[&`*_~$|(]");
 
   private final Report.Input input;
   private final WitnessView story;
@@ -39,6 +42,32 @@ final class Mermaid {
     this.input = input;
     this.story = story;
     this.faults = faults;
+  }
+
+  /** The transactions with their dependencies; those outside the cycle are dotted. */
+  String flowchart() {
+    DependencyGraph graph = DependencyGraph.of(story.witness());
+    List<DependencyGraph.Node> nodes = new ArrayList<>(graph.ring());
+    nodes.addAll(graph.others());
+    StringBuilder out =
+        new StringBuilder(nodes.size() > MOST_LANES ? "flowchart TD\n" : "flowchart LR\n");
+    for (int i = 0; i < nodes.size(); i++) {
+      out.append("    t" + i + "[\"").append(label(nodes.get(i).title()));
+      nodes.get(i).lines().forEach(line -> out.append("<br>").append(label(line.text())));
+      out.append("\"]\n");
+    }
+    for (DependencyGraph.Edge edge : graph.edges()) {
+      out.append("    t" + edge.from()).append(edge.inCycle() ? " -->" : " -.->");
+      out.append("|\"" + label(edge.label()) + "\"| t" + edge.to() + "\n");
+    }
+    return out.toString();
+  }
+
+  /** Labels of a flowchart are also read as Markdown, HTML and formulas. */
+  private static String label(String raw) {
+    return LABEL_SIGN
+        .matcher(text(raw))
+        .replaceAll(sign -> "#" + sign.group().codePointAt(0) + ";");
   }
 
   /** The sequence diagram. */

@@ -21,7 +21,15 @@ final class RunSection {
     this.input = input;
   }
 
+  /** False if operations were counted but come without entries, as they have no times. */
+  static boolean timed(Report.Input input) {
+    return input.judgement().exercised().operations() == 0 || !input.history().entries().isEmpty();
+  }
+
   void write() throws IOException {
+    if (!timed(input)) {
+      return;
+    }
     html.open("section").line().leaf("h2", "The whole run").line();
     if (input.history().entries().isEmpty()) {
       html.leaf("p", "The history is empty.").line().close("section").line();

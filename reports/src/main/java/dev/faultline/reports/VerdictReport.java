@@ -81,6 +81,11 @@ public final class VerdictReport implements Report.Data {
         map.put("clause", i.clause());
         map.put("sentence", i.witness().sentence());
         map.put("witness", i.witness().steps().stream().map(VerdictReport::step).toList());
+        if (!i.witness().dependencies().isEmpty()) {
+          map.put(
+              "dependencies",
+              i.witness().dependencies().stream().map(Witness.Dependency::toJson).toList());
+        }
       }
       case Verdict.Unknown u -> {
         map.put("verdict", "unknown");

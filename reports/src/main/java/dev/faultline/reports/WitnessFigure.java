@@ -17,10 +17,24 @@ final class WitnessFigure {
     html.close("figcaption").line();
     chart(html, input, story);
     steps(html, story);
+    DependencyFigure.reasons(html, story);
     html.close("figure").line();
   }
 
   static void chart(Html html, Report.Input input, WitnessView story) {
+    if (!story.witness().hasTransactions()) {
+      timeline(html, input, story);
+      return;
+    }
+    DependencyFigure.chart(html, story.witness());
+    if (story.witness().timed()) {
+      html.open("details").leaf("summary", "When they ran").line();
+      timeline(html, input, story);
+      html.close("details").line();
+    }
+  }
+
+  private static void timeline(Html html, Report.Input input, WitnessView story) {
     html.open("div", "class", "scroll").raw(WitnessChart.svg(story, Holders.of(input.history())));
     html.close("div").line().open("p", "class", "quiet");
     html.text("The order is exact; distances in time are eased so that short operations show. ");
@@ -48,5 +62,13 @@ final class WitnessFigure {
       html.close("td").close("tr").line();
     }
     html.close("tbody").close("table").line();
+    if (story.witness().hasTransactions() && story.omittedSteps() > 0) {
+      html.leaf(
+              "p",
+              Words.counted(story.omittedSteps(), "more transaction") + " left out.",
+              "class",
+              "quiet")
+          .line();
+    }
   }
 }

@@ -16,7 +16,7 @@ final class WitnessLines {
 
   static void write(TextPage page, WitnessView story) {
     List<Line> lines = lines(story);
-    int time = 8;
+    int time = story.witness().timed() ? 8 : 0;
     int lane = 2;
     for (Line l : lines) {
       time = Math.max(time, story.stamp(l.time).length() + 1);
@@ -41,6 +41,7 @@ final class WitnessLines {
     if (story.omittedFaults() > 0) {
       page.line("  (" + Words.counted(story.omittedFaults(), "other fault") + " active as well)");
     }
+    story.witness().dependencyLines(page.width(), WitnessView.MAX_STEPS).forEach(page::line);
   }
 
   private static void one(

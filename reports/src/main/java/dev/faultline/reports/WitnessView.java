@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * A witness, ready to be told: its steps, and the faults that were active while they happened. That
  * a fault is shown says that it was active, not that it is to blame.
  *
- * @param sentence what is wrong
+ * @param witness all of it
  * @param steps in the order of the witness, without its steps about faults
  * @param faults at most {@link #MAX_FAULTS}, by start; those that hit a lane of the witness go
  *     first
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param omittedFaults likewise
  */
 record WitnessView(
-    String sentence,
+    Witness witness,
     List<Witness.Step> steps,
     List<FaultRecord> faults,
     long from,
@@ -37,7 +37,10 @@ record WitnessView(
   private static final long VISIBLE_NANOS = 50_000_000;
   private static final long SHORT_NANOS = 5_000_000;
   private static final int MAX_FAULTS = 4;
-  private static final int MAX_STEPS = 24;
+  static final int MAX_STEPS = 24;
+
+  /** Dependencies under a heading; {@code omitted} more are too many to read. */
+  record Dependencies(String title, List<Witness.Dependency> shown, int omitted) {}
 
   /** The story of a broken property. */
   static WitnessView of(Report.Input input, Finding finding) {
@@ -65,15 +68,34 @@ record WitnessView(
             .limit(MAX_FAULTS)
             .sorted(Comparator.comparingLong(FaultRecord::start))
             .toList();
-    List<Witness.Step> kept = cut(steps);
+    List<Witness.Step> kept =
+        invalid.witness().hasTransactions() ? steps.stream().limit(MAX_STEPS).toList() : cut(steps);
     return new WitnessView(
-        invalid.witness().sentence(),
+        invalid.witness(),
         kept,
         shown,
         from,
         to,
         steps.size() - kept.size(),
         active.size() - shown.size());
+  }
+
+  /** What is wrong. */
+  String sentence() {
+    return witness.sentence();
+  }
+
+  /** The cycle and what it rests on, as far as the witness has them. */
+  List<Dependencies> dependencies() {
+    String others = witness.cycle().isEmpty() ? "Dependencies" : "It rests on";
+    return Stream.of(group("The cycle", witness.cycle()), group(others, witness.premises()))
+        .filter(group -> !group.shown().isEmpty())
+        .toList();
+  }
+
+  private static Dependencies group(String title, List<Witness.Dependency> edges) {
+    int shown = Math.min(MAX_STEPS, edges.size());
+    return new Dependencies(title, edges.subList(0, shown), edges.size() - shown);
   }
 
   private static int rank(FaultRecord fault, Set<String> lanes) {
@@ -111,8 +133,14 @@ record WitnessView(
             other -> other.time() - step.time() > VISIBLE_NANOS && other.until() < step.until());
   }
 
-  /** Seconds since the run's start, to the microsecond where all steps came almost at once. */
+  /**
+   * Seconds since the run's start, to the microsecond where all steps came almost at once; empty
+   * without times.
+   */
   String stamp(long time) {
+    if (!witness.timed()) {
+      return "";
+    }
     return steps.size() > 1 && to - from < SHORT_NANOS
         ? String.format(Locale.ROOT, "%.6f", time / 1e9)
         : Words.stamp(time);
@@ -120,7 +148,9 @@ record WitnessView(
 
   /** When a step is to be told: one that decides and outlasted others at its end. */
   long toldAt(Witness.Step step) {
-    return step.remark() != null && outlasted(step) ? step.until() : step.time();
+    return !witness.hasTransactions() && step.remark() != null && outlasted(step)
+        ? step.until()
+        : step.time();
   }
 
   /** The steps in the order to tell them. */

@@ -9,11 +9,12 @@ import java.util.regex.Pattern;
 
 /**
  * A witness as text: a line for each step, with a bar from its call to its return. The bars show
- * which operations overlap, not how long they took.
+ * which operations overlap, not how long they took. Dependencies follow the steps.
  */
 final class Timeline {
   private static final int MOST_STEPS = 30;
   private static final int WIDEST = 40;
+  private static final int COLUMNS = 80;
   private static final double SECOND = 1e9;
 
   /** What would move a terminal's cursor, or hide text. */
@@ -23,8 +24,9 @@ final class Timeline {
 
   static String of(Witness witness) {
     List<Step> steps = witness.steps();
-    int from = Math.max(0, steps.size() - MOST_STEPS);
-    List<Step> shown = steps.subList(from, steps.size());
+    // A cycle is told from its first transaction; of other witnesses the last steps decide.
+    int from = witness.hasTransactions() ? 0 : Math.max(0, steps.size() - MOST_STEPS);
+    List<Step> shown = steps.subList(from, Math.min(steps.size(), from + MOST_STEPS));
     TreeSet<Long> moments = new TreeSet<>();
     int lane = 0;
     int text = 0;
@@ -42,15 +44,21 @@ final class Timeline {
     }
     for (Step step : shown) {
       String line =
-          "%10s  %s  %s  %s"
-              .formatted(
-                  time(step, format),
-                  pad(step.lane(), lane),
-                  bar(step, order),
-                  pad(step.text(), text));
+          !witness.timed()
+              ? "  %s  %s".formatted(pad(step.lane(), lane), pad(step.text(), text))
+              : "%10s  %s  %s  %s"
+                  .formatted(
+                      time(step, format),
+                      pad(step.lane(), lane),
+                      bar(step, order),
+                      pad(step.text(), text));
       String remark = step.remark() == null ? "" : "  ◄ " + step.remark();
       out.append(plain(line + remark).stripTrailing()).append('\n');
     }
+    if (from + shown.size() < steps.size()) {
+      out.append("  (%,d later steps left out)%n".formatted(steps.size() - shown.size()));
+    }
+    witness.dependencyLines(COLUMNS, MOST_STEPS).forEach(line -> out.append(line).append('\n'));
     return out.toString();
   }
 

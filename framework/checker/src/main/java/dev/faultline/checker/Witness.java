@@ -1,7 +1,9 @@
 package dev.faultline.checker;
 
 import dev.faultline.history.Operation;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,37 @@ public record Witness(String sentence, List<Step> steps, List<Dependency> depend
     this(sentence, steps, List.of());
   }
 
+  /** Whether the steps are transactions, named as {@link Dependency} says. */
+  public boolean hasTransactions() {
+    return !steps.isEmpty() && steps.getFirst().text().startsWith("T1:");
+  }
+
+  /** False for transactions of a history without times, whose steps all begin and end at 0. */
+  public boolean timed() {
+    return !hasTransactions()
+        || steps.stream().anyMatch(step -> step.time() != 0 || step.until() != 0);
+  }
+
+  /** The dependencies of the cycle, in its order. */
+  public List<Dependency> cycle() {
+    return dependencies.stream().filter(Dependency::inCycle).toList();
+  }
+
+  /** The dependencies outside the cycle. */
+  public List<Dependency> premises() {
+    return dependencies.stream().filter(edge -> !edge.inCycle()).toList();
+  }
+
+  /**
+   * The dependencies as lines for a terminal, to follow the steps; none if there are none.
+   *
+   * @param width columns at which reasons are wrapped
+   * @param most how many edges of the cycle are shown, and how many others
+   */
+  public List<String> dependencyLines(int width, int most) {
+    return DependencyText.lines(this, width, most);
+  }
+
   /**
    * Why one transaction comes before another. The transaction of the first step is called T1, that
    * of the second T2, and so on; the text of its step begins with that name and a colon.
@@ -35,7 +68,24 @@ public record Witness(String sentence, List<Step> steps, List<Dependency> depend
    * @param inCycle whether it is an edge of the cycle
    */
   public record Dependency(
-      int from, int to, String kind, @Nullable String key, String reason, boolean inCycle) {}
+      int from, int to, String kind, @Nullable String key, String reason, boolean inCycle) {
+    /** Such as {@code T1 -rw-> T2}. */
+    public String arrow() {
+      return "T" + (from + 1) + " -" + kind + "-> T" + (to + 1);
+    }
+
+    /** The components by name. */
+    public Map<String, @Nullable Object> toJson() {
+      Map<String, @Nullable Object> json = new LinkedHashMap<>();
+      json.put("from", (long) from);
+      json.put("to", (long) to);
+      json.put("kind", kind);
+      json.put("key", key);
+      json.put("reason", reason);
+      json.put("inCycle", inCycle);
+      return json;
+    }
+  }
 
   /**
    * One line of a witness.

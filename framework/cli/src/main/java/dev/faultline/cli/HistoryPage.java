@@ -13,6 +13,7 @@ import dev.faultline.harness.judge.Judgement.Finding;
 import dev.faultline.harness.judge.Judgement.Standing;
 import dev.faultline.harness.judge.Judgement.Status;
 import dev.faultline.history.History;
+import dev.faultline.history.TransactionTable;
 import dev.faultline.spec.FaultPlan;
 import dev.faultline.spec.RunSpec;
 import java.nio.file.Path;
@@ -34,7 +35,8 @@ final class HistoryPage {
    */
   static void write(Path page, Path file, List<ImportedCheck> checks) {
     ImportedCheck first = checks.get(0);
-    History history = first.history();
+    // Without times there is nothing to chart, so the page gets only the counts.
+    History history = timed(first.history()) ? first.history() : History.of(List.of());
     Object model = first.params().get("model");
     String name = String.valueOf(file.getFileName());
     RunSpec run =
@@ -59,13 +61,32 @@ final class HistoryPage {
         new Report.Input(
             run,
             history,
-            judgement(history, checks),
+            judgement(exercised(first.history(), history.duration()), checks),
             page.toAbsolutePath().resolveSibling(name + ".files"),
             ShellCommand.faultline("check", file, "--explain"));
     WholeFile.write(page, Results.report("report.html", input));
   }
 
-  private static Judgement judgement(History history, List<ImportedCheck> checks) {
+  private static boolean timed(History history) {
+    return history.operations().isEmpty()
+        || !history.operations().getFirst().f().equals("txn")
+        || TransactionTable.of(history).timed();
+  }
+
+  private static Exercised exercised(History history, long duration) {
+    Exercised all = Exercised.of(history, 0);
+    return new Exercised(
+        all.operations(),
+        all.ok(),
+        all.fail(),
+        all.info(),
+        all.byFunction(),
+        all.events(),
+        all.duringFaults(),
+        duration);
+  }
+
+  private static Judgement judgement(Exercised exercised, List<ImportedCheck> checks) {
     List<Finding> findings = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     boolean nothing = false;
@@ -87,10 +108,6 @@ final class HistoryPage {
             ? Status.INVALID
             : reasons.isEmpty() ? Status.VALID : nothing ? Status.VOID : Status.UNKNOWN;
     return new Judgement(
-        status,
-        status == Status.INVALID ? List.of() : reasons,
-        findings,
-        List.of(),
-        Exercised.of(history, 0));
+        status, status == Status.INVALID ? List.of() : reasons, findings, List.of(), exercised);
   }
 }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What verdicts on bare histories are as words, exit codes and data. */
 final class Verdicts {
+  private static final int COLUMNS = 80;
+
   private Verdicts() {}
 
   /** Parameters as a person types them: a number or a truth value where it reads as one. */
@@ -62,8 +64,11 @@ final class Verdicts {
     return left;
   }
 
-  /** The steps of a witness, a line each. */
+  /** The steps of a witness, a line each, and its dependencies. */
   static String steps(Witness witness) {
+    if (witness.hasTransactions()) {
+      return transactions(witness);
+    }
     StringBuilder out = new StringBuilder();
     for (Witness.Step step : witness.steps()) {
       String remark = step.remark();
@@ -76,6 +81,29 @@ final class Verdicts {
                   remark == null || remark.isEmpty() ? "" : "   ◄ " + TerminalText.text(remark)));
     }
     return out.toString();
+  }
+
+  private static String transactions(Witness witness) {
+    boolean timed = witness.timed();
+    int lanes =
+        witness.steps().stream()
+            .mapToInt(step -> TerminalText.text(step.lane()).length())
+            .max()
+            .orElse(0);
+    List<String> lines = new ArrayList<>();
+    for (Witness.Step step : witness.steps()) {
+      String lane = TerminalText.text(step.lane());
+      String time = timed ? "  %9.3f".formatted(step.time() / 1e9) : "";
+      String lead = time + "  " + lane + " ".repeat(lanes - lane.length() + 2);
+      String text = step.text() + (step.remark() == null ? "" : " ◄ " + step.remark());
+      for (String part :
+          Table.wrap(TerminalText.text(text), Math.max(COLUMNS / 2, COLUMNS - lead.length()))) {
+        lines.add(lead + part);
+        lead = " ".repeat(lead.length());
+      }
+    }
+    lines.addAll(witness.dependencyLines(COLUMNS, Integer.MAX_VALUE));
+    return String.join("\n", lines) + "\n";
   }
 
   /** A verdict on a file, for machines. */
@@ -105,6 +133,11 @@ final class Verdicts {
         map.put("clause", i.clause());
         map.put("sentence", i.witness().sentence());
         map.put("witness", i.witness().steps().stream().map(Verdicts::data).toList());
+        if (!i.witness().dependencies().isEmpty()) {
+          map.put(
+              "dependencies",
+              i.witness().dependencies().stream().map(Witness.Dependency::toJson).toList());
+        }
       }
     }
     return map;

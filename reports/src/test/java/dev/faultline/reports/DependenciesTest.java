@@ -1,0 +1,123 @@
+package dev.faultline.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.Witness.Dependency;
+import dev.faultline.harness.Report;
+import dev.faultline.harness.judge.Judgement.Status;
+import dev.faultline.history.History;
+import dev.faultline.json.Json;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Witnesses of transactions in every report. */
+class DependenciesTest {
+  private static final long SECOND = 1_000_000_000;
+
+  @Test
+  void everyReportGivesTheCycleAndWhatItRestsOn() throws IOException {
+    Witness witness = cycle(2, "x", SECOND);
+    for (Report report :
+        List.of(new TextReport(), new JUnitReport(), new HtmlReport(), new CaseStudyReport())) {
+      assertThat(write(report, witness).replace("&gt;", ">"))
+          .as(report.id())
+          .containsSubsequence(
+              "The cycle",
+              "T1 -rw-> T2",
+              "T1 read x0",
+              "T2 -rw-> T1",
+              "It rests on",
+              "T1 -process-> T3")
+          .contains("2.000");
+    }
+    assertThat(write(new CaseStudyReport(), witness))
+        .contains("flowchart", "t1 -->|\"rw x1\"| t0", "t0 -.->|\"process\"| t2");
+    assertThat(Json.write(Json.read(write(new VerdictReport(), witness))))
+        .contains("\"dependencies\":[{\"from\":0,\"to\":1,\"kind\":\"rw\",\"key\":\"x0\"");
+    assertThat(TextReport.render(input(witness), 80, false).lines())
+        .allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void stepsWithoutTimesShowNone() throws IOException {
+    Witness witness = cycle(2, "x", 0);
+    for (Report report : List.of(new TextReport(), new HtmlReport(), new CaseStudyReport())) {
+      assertThat(write(report, witness))
+          .as(report.id())
+          .doesNotContain("0.000", "gantt", "Timeline of");
+    }
+    assertThatThrownBy(new Verdict.Invalid("G2-item", witness)::orThrow)
+        .hasMessageContaining("T2 -rw-> T1  T2 read x1")
+        .hasMessageNotContainingAny("0.000", "▒");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 12, 13, 1000})
+  void theCycleIsClosedAndThePageIsBounded(int length) throws IOException {
+    Witness witness = cycle(length, "x", SECOND);
+    int drawn = Math.min(length, 12);
+    assertThat(DependencyGraph.of(witness).edges())
+        .filteredOn(DependencyGraph.Edge::inCycle)
+        .hasSize(drawn)
+        .allMatch(edge -> edge.to() == (edge.from() + 1) % drawn);
+    String page = write(new HtmlReport(), witness);
+    assertThat(page.substring(page.indexOf("<body>"), page.indexOf("<script")))
+        .hasSizeLessThan(50_000)
+        .doesNotContain("NaN", "Infinity");
+    assertThat(write(new TextReport(), witness).lines()).hasSizeLessThan(100);
+  }
+
+  @Test
+  void keysStayText() throws IOException {
+    Witness witness = cycle(3, "<img>\"]|{{\u001b\n", SECOND);
+    for (Report report : List.of(new JUnitReport(), new HtmlReport(), new CaseStudyReport())) {
+      assertThat(write(report, witness)).as(report.id()).doesNotContain("<img", "\"]|", "\u001b");
+    }
+    assertThat(write(new CaseStudyReport(), witness)).doesNotContain("{{");
+    assertThat(write(new TextReport(), witness)).doesNotContain("\u001b");
+  }
+
+  /** A write skew, and one transaction outside it; they begin {@code apart} nanoseconds apart. */
+  private static Witness cycle(int length, String key, long apart) {
+    List<Witness.Step> steps = new ArrayList<>();
+    List<Dependency> edges = new ArrayList<>();
+    for (int i = 0; i <= length; i++) {
+      String text =
+          "T%d: r %s%d []; append %s%d 1".formatted(i + 1, key, i, key, (i + length - 1) % length);
+      steps.add(new Witness.Step(i, i * apart, (i + 2) * apart, "process " + i, text, null));
+    }
+    for (int i = 0; i < length; i++) {
+      String reason =
+          "T%d read %s%d = [] and so did not see what the next transaction appended to it."
+              .formatted(i + 1, key, i);
+      edges.add(new Dependency(i, (i + 1) % length, "rw", key + i, reason, true));
+    }
+    edges.add(new Dependency(0, length, "process", null, "One session ran both.", false));
+    return new Witness("Write skew.", steps, edges);
+  }
+
+  private static Report.Input input(Witness witness) {
+    return Parts.input(
+        Parts.run("db", "correct", "txn", Parts.plan()),
+        History.of(List.of()),
+        Status.INVALID,
+        List.of(),
+        List.of(
+            Parts.claimed("isolation", "serializable", new Verdict.Invalid("G2-item", witness))),
+        List.of());
+  }
+
+  private static String write(Report report, Witness witness) throws IOException {
+    StringWriter out = new StringWriter();
+    report.write(input(witness), out);
+    return out.toString();
+  }
+}
