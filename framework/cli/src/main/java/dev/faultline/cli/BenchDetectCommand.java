@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.checker.oracle.Detection;
+import dev.faultline.checker.oracle.IsolationDetection;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,7 +18,8 @@ import picocli.CommandLine.Option;
           + "clients, some with unknown outcome, and final reads. The table has a column "
           + "for each kind of mistake, such as 'lost' (an ok operation without an effect), "
           + "'stale' (an answer from before the call) and 'ok→fail' (a successful "
-          + "operation reported as failed).%n"
+          + "operation reported as failed). A second table shows which isolation levels "
+          + "reject anomalies that are planted in transactions.%n"
     },
     footer =
         "%nExit codes: 0 no false alarm, 1 a correct object was found invalid, 3 could "
@@ -40,19 +42,27 @@ final class BenchDetectCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<Detection.Found> rows = new Detection(seed, recordings).run();
+    int alarms = print("property", new Detection(seed, recordings).run(), Detection.slips());
+    root.terminal().out().println();
+    List<Detection.Found> levels = IsolationDetection.run(seed, recordings);
+    alarms += print("level", levels, List.copyOf(levels.getFirst().shares().keySet()));
+    return alarms == 0 ? 0 : 1;
+  }
+
+  /** Prints a table, and returns the number of its false alarms. */
+  private int print(String subject, List<Detection.Found> rows, List<String> mistakes) {
     PrintStream out = root.terminal().out();
     out.println(
-        "| property | object | false alarms of %d | unknown | %s |"
-            .formatted(recordings, String.join(" | ", Detection.slips())));
-    out.println("| --- | --- |" + " --- |".repeat(Detection.slips().size() + 2));
+        "| %s | object | false alarms of %d | unknown | %s |"
+            .formatted(subject, recordings, String.join(" | ", mistakes)));
+    out.println("| --- | --- |" + " --- |".repeat(mistakes.size() + 2));
     int alarms = 0;
     for (Detection.Found row : rows) {
       StringBuilder line =
           new StringBuilder(
               "| `%s` | %s | %d | %d |"
                   .formatted(row.property(), row.object(), row.alarms(), row.unknown()));
-      for (String slip : Detection.slips()) {
+      for (String slip : mistakes) {
         Detection.Share share = row.shares().getOrDefault(slip, new Detection.Share(0, 0));
         line.append(
             share.of() == 0 ? " – |" : " %.0f %% |".formatted(100.0 * share.found() / share.of()));
@@ -61,6 +71,6 @@ final class BenchDetectCommand implements Callable<Integer> {
       alarms += row.alarms();
     }
     out.flush();
-    return alarms == 0 ? 0 : 1;
+    return alarms;
   }
 }

@@ -4,6 +4,7 @@ import static dev.faultline.history.TransactionTable.NONE;
 
 import dev.faultline.checker.Budget;
 import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
 import dev.faultline.checker.Property;
 import dev.faultline.checker.Verdict;
 import dev.faultline.checker.Witness;
@@ -41,6 +42,11 @@ public final class IsolationChecker implements Checker {
   @Override
   public Property property() {
     return new Property(PROPERTY.id(), "transactions have the isolation level " + level);
+  }
+
+  @Override
+  public List<HistoryMutation> mutations() {
+    return TransactionMutations.of(level);
   }
 
   @Override

@@ -117,7 +117,16 @@ record Scenario(
             .judging("channel.no-delay", Map.of("boundNanos", 0L))
             .ending("receive"));
     all.add(made("batches", Channels.batches(), "batch.own-results", "batch.order").ending("read"));
+    all.addAll(transactions());
     return all;
+  }
+
+  /** Strictly serializable stores. */
+  static List<Scenario> transactions() {
+    Map<String, ?> strict = Map.of("level", "strict-serializable");
+    return List.of(
+        made("txn-rw-register", Transactions.store(false)).judging("isolation", strict),
+        made("txn-list-append", Transactions.store(true)).judging("isolation", strict));
   }
 
   private static Scenario of(String model, String... properties) {

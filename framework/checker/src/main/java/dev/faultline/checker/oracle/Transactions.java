@@ -33,6 +33,13 @@ final class Transactions {
         .acrossAllKeys();
   }
 
+  /** A store of lists or of registers that is asked nothing but transactions. */
+  static ReferenceObject store(boolean lists) {
+    return new ReferenceObject(Map.of(), Map.of(), (state, ask) -> play(state, ask, lists))
+        .asked(AnswerRule.PARTS, (r, v) -> parts(r, v, lists ? "append" : "w"), "txn")
+        .acrossAllKeys();
+  }
+
   private static List<Object> parts(
       RandomGenerator random, ReferenceObject.Values values, String change) {
     List<Object> parts = new ArrayList<>();
