@@ -1,6 +1,6 @@
 package dev.faultline.history;
 
-import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Puts together transactions whose micro-operations came interleaved with those of others. */
 final class Fragments {
@@ -9,10 +9,17 @@ final class Fragments {
   /** For each fragment that is not the first of its transaction: its place, and the transaction. */
   private final IntColumn continuations = new IntColumn();
 
-  /** The names of transactions, and by the number of each name its transaction. */
-  private LongIds names = new LongIds();
+  /** Null as long as each name was greater than the one before, and so was new. */
+  private @Nullable LongIntMap byName;
 
-  private int[] named = {};
+  /** Until then, runs of consecutive names and transactions: session, name, transaction, length. */
+  private IntColumn runs = new IntColumn();
+
+  // The last run, which is not among them.
+  private int runSession;
+  private int runName = -1;
+  private int runTransaction;
+  private int runLength;
 
   Fragments() {
     ends.add(0);
@@ -28,26 +35,56 @@ final class Fragments {
    *
    * @return false if the name is new; from now on it is that of {@code next}
    */
-  boolean resume(long name, int next, int end) {
-    int known = names.size();
-    int id = names.id(name);
-    if (id == known) {
-      if (id == named.length) {
-        named = Arrays.copyOf(named, id + id / 2 + 8);
+  boolean resume(int session, int name, int next, int end) {
+    LongIntMap known = byName;
+    if (known == null) {
+      long following = (long) runName + runLength;
+      if (name != following || session != runSession || next != runTransaction + runLength) {
+        beginRun(session, name, next);
       }
-      named[id] = next;
+      if (name >= following) {
+        runLength++;
+        return false;
+      }
+      known = index();
+      byName = known;
+    }
+    int transaction = known.getOrPut(LongIds.pair(session, name), next);
+    if (transaction == next) {
       return false;
     }
     continuations.add(ends.size() - 1);
-    continuations.add(named[id]);
+    continuations.add(transaction);
     ends.add(end);
     return true;
   }
 
+  private void beginRun(int session, int name, int transaction) {
+    runs.add(runSession);
+    runs.add(runName);
+    runs.add(runTransaction);
+    runs.add(runLength);
+    runSession = session;
+    runName = name;
+    runTransaction = transaction;
+    runLength = 0;
+  }
+
+  private LongIntMap index() {
+    LongIntMap index = new LongIntMap();
+    int[] all = runs.drain();
+    for (int run = 0; run < all.length; run += 4) {
+      for (int i = 0; i < all[run + 3]; i++) {
+        index.getOrPut(LongIds.pair(all[run], all[run + 1] + i), all[run + 2] + i);
+      }
+    }
+    return index;
+  }
+
   /** Frees the names; only {@link #join} may be called afterwards. */
   void freeze() {
-    names = new LongIds();
-    named = new int[0];
+    byName = null;
+    runs = new IntColumn();
   }
 
   /**

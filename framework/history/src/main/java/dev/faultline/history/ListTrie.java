@@ -17,10 +17,8 @@ final class ListTrie {
 
   private int size;
 
-  /** All other extensions, and by the number of each its list. */
-  private final LongIds branches = new LongIds();
-
-  private int[] branchLists = EMPTY;
+  /** All other extensions. */
+  private final LongIntMap branches = new LongIntMap();
 
   int extend(int list, int element) {
     if (list >= 0) {
@@ -36,15 +34,10 @@ final class ListTrie {
     if (list >= 0 && children[list] == 0) {
       children[list] = size;
     } else {
-      int known = branches.size();
-      int branch = branches.id(LongIds.pair(list, element));
-      if (branch < known) {
-        return branchLists[branch];
+      int known = branches.getOrPut(LongIds.pair(list, element), size);
+      if (known < size) {
+        return known;
       }
-      if (branch == branchLists.length) {
-        branchLists = Arrays.copyOf(branchLists, 2 * branch + 4);
-      }
-      branchLists[branch] = size;
     }
     if (size == lasts.length) {
       grow(size + size / 2 + 8);

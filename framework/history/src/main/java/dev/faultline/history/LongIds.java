@@ -6,6 +6,7 @@ import java.util.Arrays;
 final class LongIds {
   private static final long[] NO_VALUES = {};
   private static final int[] NO_SLOTS = {};
+  private static final int MOST_DIRECT = 1 << 20;
 
   private long[] values = NO_VALUES;
   private int size;
@@ -15,6 +16,9 @@ final class LongIds {
    * long as each value was greater than the one before.
    */
   private int[] slots = NO_SLOTS;
+
+  /** The same by value, for small ones that were looked up before: most keys and sessions. */
+  private int[] direct = NO_SLOTS;
 
   static long pair(int first, int second) {
     return (long) first << Integer.SIZE | Integer.toUnsignedLong(second);
@@ -26,7 +30,18 @@ final class LongIds {
   }
 
   int id(long value) {
+    int known = value >= 0 && value < direct.length ? direct[(int) value] : 0;
+    return known != 0 ? known - 1 : search(value);
+  }
+
+  private int search(long value) {
     int known = slots.length == 0 ? 0 : slots[slot(value)];
+    if (value >= 0 && value < Math.min(slots.length, MOST_DIRECT)) {
+      if (value >= direct.length) {
+        direct = Arrays.copyOf(direct, Math.min(slots.length, MOST_DIRECT));
+      }
+      direct[(int) value] = known;
+    }
     return known != 0 ? known - 1 : add(value);
   }
 
@@ -73,5 +88,6 @@ final class LongIds {
   /** Frees the hash table; {@link #id} must not be called afterwards. */
   void freeze() {
     slots = NO_SLOTS;
+    direct = NO_SLOTS;
   }
 }

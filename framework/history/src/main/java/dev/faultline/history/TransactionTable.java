@@ -72,31 +72,35 @@ public final class TransactionTable {
     prefixes = from.lists.prefixes();
     lasts = from.lists.lasts();
     if (from.zeroIsInitial) {
-      readZeroAsInitial(keysSetToZero());
+      readZeroAsInitial();
     }
     valueCodes = ValueIds.assign(keyIds.size(), heads, values, listHeads(prefixes), lasts);
   }
 
-  private boolean[] keysSetToZero() {
+  private void readZeroAsInitial() {
     boolean[] written = new boolean[keyCount()];
     int transaction = 0;
-    for (int i = 0; i < values.length; i++) {
-      if (values[i] == 0 && kind(i) == WRITE) {
+    for (int i = nextZero(0); i < values.length; i = nextZero(i + 1)) {
+      if (kind(i) == WRITE) {
         while (end(transaction) <= i) {
           transaction++;
         }
         written[key(i)] |= outcome(transaction) == Outcome.OK;
       }
     }
-    return written;
-  }
-
-  private void readZeroAsInitial(boolean[] except) {
-    for (int i = 0; i < values.length; i++) {
-      if (values[i] == 0 && kind(i) == READ && !except[key(i)]) {
+    for (int i = nextZero(0); i < values.length; i = nextZero(i + 1)) {
+      if (kind(i) == READ && !written[key(i)]) {
         values[i] = NONE;
       }
     }
+  }
+
+  private int nextZero(int from) {
+    int i = from;
+    while (i < values.length && values[i] != 0) {
+      i++;
+    }
+    return i;
   }
 
   private static int[] listHeads(int[] prefixes) {
@@ -318,8 +322,8 @@ public final class TransactionTable {
      * this name in this session; more of it may follow after those of others.
      */
     public void endFragment(long session, long name) {
-      long both = LongIds.pair(atoms.code(name), sessionIds.id(session));
-      if (!fragments.resume(both, sessions.size(), heads.size())) {
+      if (!fragments.resume(
+          sessionIds.id(session), atoms.code(name), sessions.size(), heads.size())) {
         end(session, Outcome.OK, 0, 0);
       }
     }

@@ -16,6 +16,16 @@ final class ValueIds {
   /** The bitmap may have so many bits for each use of a value. */
   private static final int SPARSEST = 32;
 
+  /** A pass makes one call for so many uses: a cold JVM compiles that sooner than one long loop. */
+  private static final int BLOCK = 32;
+
+  private enum Pass {
+    MEASURE,
+    MARK,
+    RANK,
+    LOOK_UP
+  }
+
   private final int[] least;
   private final int[] greatest;
 
@@ -25,6 +35,12 @@ final class ValueIds {
   private long[] bits = {};
   private int[] ranks = {};
   private int[] codes = {};
+
+  /** By key: a hash table with linear probing of pairs, a code and one more than its number. */
+  private long[][] tables = {};
+
+  private int[] sizes = {};
+  private final IntColumn lookedUp = new IntColumn();
 
   private ValueIds(int keys) {
     least = new int[keys];
@@ -43,43 +59,79 @@ final class ValueIds {
    */
   static int[] assign(int keys, int[] heads, int[] values, int[] listHeads, int[] lasts) {
     ValueIds ids = new ValueIds(keys);
-    ids.measure(heads, values);
-    ids.measure(listHeads, lasts);
+    ids.run(Pass.MEASURE, heads, values);
+    ids.run(Pass.MEASURE, listHeads, lasts);
+    long uses = (long) values.length + lasts.length;
     long length = ids.layOut();
-    if (length > SPARSEST * ((long) values.length + lasts.length)) {
-      LongIds pairs = new LongIds();
-      hash(pairs, heads, values);
-      hash(pairs, listHeads, lasts);
-      pairs.freeze();
-      int[] codes = new int[pairs.size()];
-      for (int id = 0; id < codes.length; id++) {
-        codes[id] = (int) pairs.value(id);
-      }
-      return codes;
+    if (length > SPARSEST * uses) {
+      ids.tables = new long[keys][4];
+      ids.sizes = new int[keys];
+      ids.run(Pass.LOOK_UP, heads, values);
+      ids.run(Pass.LOOK_UP, listHeads, lasts);
+      return ids.lookedUp.drain();
     }
     ids.bits = new long[(int) (length / Long.SIZE) + 1];
-    ids.mark(heads, values);
-    ids.mark(listHeads, lasts);
+    ids.run(Pass.MARK, heads, values);
+    ids.run(Pass.MARK, listHeads, lasts);
     ids.count();
-    ids.rank(heads, values);
-    ids.rank(listHeads, lasts);
+    ids.run(Pass.RANK, heads, values);
+    ids.run(Pass.RANK, listHeads, lasts);
     return ids.codes;
+  }
+
+  private void run(Pass pass, int[] heads, int[] values) {
+    for (int from = 0; from < values.length; from += BLOCK) {
+      int to = Math.min(values.length, from + BLOCK);
+      switch (pass) {
+        case MEASURE -> measure(heads, values, from, to);
+        case MARK -> mark(heads, values, from, to);
+        case RANK -> rank(heads, values, from, to);
+        case LOOK_UP -> lookUp(heads, values, from, to);
+      }
+    }
   }
 
   private static boolean isValue(int head, int code) {
     return code != NONE && (head & TAG) != READ_LIST;
   }
 
-  private static void hash(LongIds pairs, int[] heads, int[] values) {
-    for (int i = 0; i < values.length; i++) {
+  private void lookUp(int[] heads, int[] values, int from, int to) {
+    for (int i = from; i < to; i++) {
       if (isValue(heads[i], values[i])) {
-        values[i] = pairs.id(LongIds.pair(heads[i] >> TAG_BITS, values[i]));
+        int key = heads[i] >> TAG_BITS;
+        int slot = slot(tables[key], values[i]);
+        long entry = tables[key][slot];
+        values[i] = entry != 0 ? (int) entry - 1 : insert(key, slot, values[i]);
       }
     }
   }
 
-  private void measure(int[] heads, int[] values) {
-    for (int i = 0; i < values.length; i++) {
+  private static int slot(long[] table, int code) {
+    int slot = LongIds.hash(code, table.length);
+    while (table[slot] >> Integer.SIZE != code && table[slot] != 0) {
+      slot = (slot + 1) & (table.length - 1);
+    }
+    return slot;
+  }
+
+  private int insert(int key, int slot, int code) {
+    long[] table = tables[key];
+    lookedUp.add(code);
+    table[slot] = LongIds.pair(code, lookedUp.size());
+    if (3L * ++sizes[key] > 2L * table.length) {
+      long[] larger = new long[2 * table.length];
+      for (long entry : table) {
+        if (entry != 0) {
+          larger[slot(larger, (int) (entry >> Integer.SIZE))] = entry;
+        }
+      }
+      tables[key] = larger;
+    }
+    return lookedUp.size() - 1;
+  }
+
+  private void measure(int[] heads, int[] values, int from, int to) {
+    for (int i = from; i < to; i++) {
       if (isValue(heads[i], values[i])) {
         int key = heads[i] >> TAG_BITS;
         least[key] = Math.min(least[key], values[i]);
@@ -97,8 +149,8 @@ final class ValueIds {
     return length;
   }
 
-  private void mark(int[] heads, int[] values) {
-    for (int i = 0; i < values.length; i++) {
+  private void mark(int[] heads, int[] values, int from, int to) {
+    for (int i = from; i < to; i++) {
       if (isValue(heads[i], values[i])) {
         long bit = offsets[heads[i] >> TAG_BITS] + values[i];
         bits[(int) (bit >>> 6)] |= 1L << bit;
@@ -116,8 +168,8 @@ final class ValueIds {
     codes = new int[count];
   }
 
-  private void rank(int[] heads, int[] values) {
-    for (int i = 0; i < values.length; i++) {
+  private void rank(int[] heads, int[] values, int from, int to) {
+    for (int i = from; i < to; i++) {
       if (isValue(heads[i], values[i])) {
         long bit = offsets[heads[i] >> TAG_BITS] + values[i];
         int word = (int) (bit >>> 6);

@@ -57,6 +57,26 @@ final class Lines {
     return true;
   }
 
+  /** Where the next line begins in {@link #bytes}, for a reader that finds its end itself. */
+  int following() {
+    return next;
+  }
+
+  /** Where the last whole line ends that is at hand. */
+  int buffered() {
+    int end = filled;
+    while (end > next && bytes[end - 1] != '\n') {
+      end--;
+    }
+    return end;
+  }
+
+  /** Goes over the next line, which ends before this place. */
+  void pass(int end) {
+    next = end;
+    number++;
+  }
+
   private static int lineEnd(byte[] bytes, int from, int filled) {
     int scan = from;
     while (scan < filled && bytes[scan] != '\n') {

@@ -15,7 +15,7 @@ final class SessionText {
   private final Lines lines;
   private final Omissions omissions;
   private final TransactionTable.Builder table = new TransactionTable.Builder(false);
-  private final long[] fields = new long[4];
+  private int at;
   private long events;
 
   /** Whether micro-operations were added since a transaction ended, and whose they are. */
@@ -32,8 +32,13 @@ final class SessionText {
 
   TransactionTable plume(long until) throws IOException {
     while (events < until && lines.next()) {
-      if (!plainPlumeLine(lines.bytes(), lines.at(), lines.to()) && hasEvent('(')) {
+      if (hasEvent('(')) {
         anyPlumeLine();
+      }
+      int end = lines.buffered();
+      boolean plain = true;
+      while (plain && events < until && lines.following() < end) {
+        plain = plainPlumeLine(lines.bytes(), lines.following());
       }
     }
     endFragment();
@@ -41,31 +46,39 @@ final class SessionText {
   }
 
   /** Takes a line without blanks, signs and long numbers; false if it is another. */
-  private boolean plainPlumeLine(byte[] bytes, int from, int to) {
-    if (to - from < 3 || bytes[from + 1] != '(' || bytes[to - 1] != ')') {
-      return false;
-    }
-    int at = from + 2;
-    for (int field = 0; field < 4; field++) {
-      int first = at;
-      long number = 0;
-      for (int digit = bytes[at] - '0'; digit >= 0 && digit <= 9; digit = bytes[++at] - '0') {
-        number = 10 * number + digit;
-      }
-      if (at == first || at - first > 18 || (field < 3 ? bytes[at] != ',' : at != to - 1)) {
-        return false;
-      }
-      fields[field] = number;
-      at++;
-    }
+  private boolean plainPlumeLine(byte[] bytes, int from) {
     boolean write = bytes[from] == 'w';
-    if (!write && bytes[from] != 'r') {
+    if (!(write || bytes[from] == 'r') || bytes[from + 1] != '(') {
       return false;
     }
-    enter(fields[2], fields[3]);
-    table.register(write, fields[0], fields[1]);
+    at = from + 2;
+    long key = field(bytes, ',');
+    long value = field(bytes, ',');
+    long itsSession = field(bytes, ',');
+    long itsTransaction = field(bytes, ')');
+    int end = bytes[at] == '\r' ? at + 1 : at;
+    if ((key | value | itsSession | itsTransaction) < 0 || bytes[end] != '\n') {
+      return false;
+    }
+    lines.pass(end + 1);
+    enter(itsSession, itsTransaction);
+    table.register(write, key, value);
     events++;
     return true;
+  }
+
+  /** Goes over digits and the byte that must end them; -1 if something else stands here. */
+  private long field(byte[] bytes, char end) {
+    int i = at;
+    long number = 0;
+    for (int digit = bytes[i] - '0'; digit >= 0 && digit <= 9; digit = bytes[++i] - '0') {
+      number = 10 * number + digit;
+    }
+    if (i == at || i - at > 18 || bytes[i] != end) {
+      return -1;
+    }
+    at = i + 1;
+    return number;
   }
 
   private void anyPlumeLine() {

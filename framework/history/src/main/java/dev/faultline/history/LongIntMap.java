@@ -1,0 +1,24 @@
+package dev.faultline.history;
+
+import java.util.Arrays;
+
+/** A map from longs to ints, without boxing. */
+final class LongIntMap {
+  private static final int[] EMPTY = {};
+
+  private final LongIds keys = new LongIds();
+  private int[] values = EMPTY;
+
+  /** The value of a key, which is {@code otherwise} from now on if it had none. */
+  int getOrPut(long key, int otherwise) {
+    int known = keys.size();
+    int id = keys.id(key);
+    if (id == known) {
+      if (id == values.length) {
+        values = Arrays.copyOf(values, id + id / 2 + 8);
+      }
+      values[id] = otherwise;
+    }
+    return values[id];
+  }
+}
