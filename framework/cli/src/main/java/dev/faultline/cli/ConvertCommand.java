@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "%nFormats: jsonl, edn, json, etcd-log, kv-log, limo, polylin, fptlin; "
           + "docs/formats.md describes them. history-txt and jepsen-log can be read but "
-          + "not written.",
+          + "not written. plume, awdit, cobra and dbcop can only be checked.",
       "%nExamples:",
       "  faultline convert etcd_001.log etcd_001.jsonl",
       "  faultline convert queue.jsonl queue.log --to polylin"
@@ -128,11 +128,6 @@ final class ConvertCommand implements Callable<Integer> {
 
   /** An empty file would look like a history that is fine. */
   private static void refuseNothing(Imported read, Format target) {
-    if (read.meaning().format().transactions()) {
-      throw new HistoryException(
-          "%s has sessions but no times, which other formats would add; check it as it is, nothing was written"
-              .formatted(read.meaning().format().id()));
-    }
     List<Operation> operations = read.history().operations();
     boolean maps = isMaps(target) || target == Format.NATIVE;
     if (operations.isEmpty()) {

@@ -81,6 +81,16 @@ public final class History {
     return new History(null, new TransactionOperations(table));
   }
 
+  /**
+   * As {@link #ofOperations}, for transactions of which only the order within each process is
+   * known: their table is not {@link TransactionTable#timed}.
+   */
+  public static History ofSessions(List<Operation> operations) {
+    History history = ofOperations(operations);
+    history.transactions = TransactionLoader.load(history.operations, false);
+    return history;
+  }
+
   TransactionTable transactions() {
     TransactionTable known = transactions;
     if (known == null) {

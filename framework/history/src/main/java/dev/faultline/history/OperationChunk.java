@@ -11,6 +11,9 @@ final class OperationChunk {
   static final int MOST = 1 << BITS;
   private static final int FEW = 1 << 6;
 
+  /** In place of the invocation of a transaction that follows from its completion. */
+  private static final Object IMPLIED = new Object();
+
   /** What an operation says that was invoked and has not returned. */
   private static final String OPEN = "never completed";
 
@@ -91,7 +94,7 @@ final class OperationChunk {
         processes[row],
         functions[row],
         at(keys, row),
-        inputs[row],
+        input(row),
         outputs[row],
         outcome(row),
         isOpen(row) ? OPEN : at(errors, row),
@@ -118,12 +121,23 @@ final class OperationChunk {
           case INFO -> INFO;
         };
     outputs[row] = output;
+    if (output instanceof PackedTransaction told
+        && inputs[row] instanceof PackedTransaction asked
+        && told.answers(asked)) {
+      inputs[row] = IMPLIED;
+    }
     returned[row] = index;
     returnTimes[row] = time;
     if (error != null || errors != null) {
       errors = errors == null ? new @Nullable String[MOST] : errors;
       errors[row] = error;
     }
+  }
+
+  @Nullable Object input(int row) {
+    return inputs[row] == IMPLIED && outputs[row] instanceof PackedTransaction told
+        ? told.invocation()
+        : inputs[row];
   }
 
   void key(int row, @Nullable Object key) {

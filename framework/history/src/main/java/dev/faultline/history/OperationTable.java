@@ -42,6 +42,10 @@ public final class OperationTable extends AbstractList<Operation>
     return place;
   }
 
+  int process(int place) {
+    return chunks[place >>> BITS].processes[place & (MOST - 1)];
+  }
+
   @Override
   public String f(int place) {
     return chunks[place >>> BITS].functions[place & (MOST - 1)];
@@ -54,7 +58,7 @@ public final class OperationTable extends AbstractList<Operation>
 
   @Override
   public @Nullable Object input(int place) {
-    return chunks[place >>> BITS].inputs[place & (MOST - 1)];
+    return chunks[place >>> BITS].input(place & (MOST - 1));
   }
 
   @Override
@@ -83,7 +87,7 @@ public final class OperationTable extends AbstractList<Operation>
    * The operations with some of them changed, in as much new memory as that takes.
    *
    * @param places of those that may be changed
-   * @param edit may change all but when it was invoked, and by whom
+   * @param edit may change all but when it was invoked, and its client and node
    */
   public OperationTable with(IntPredicate places, UnaryOperator<Operation> edit) {
     OperationChunk[] edited = chunks.clone();
@@ -223,7 +227,7 @@ public final class OperationTable extends AbstractList<Operation>
 
     /** The input of a row. */
     public @Nullable Object input(int id) {
-      return chunks[id >>> BITS].inputs[id & (MOST - 1)];
+      return chunks[id >>> BITS].input(id & (MOST - 1));
     }
 
     /** Changes the input of a row. */
@@ -242,7 +246,7 @@ public final class OperationTable extends AbstractList<Operation>
                 chunk.processes[row],
                 chunk.functions[row],
                 OperationChunk.at(chunk.keys, row),
-                chunk.inputs[row],
+                chunk.input(row),
                 chunk.invoked[row],
                 chunk.invokeTimes[row]);
         if (chunk.isOpen(row)) {

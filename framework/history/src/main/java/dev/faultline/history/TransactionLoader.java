@@ -9,6 +9,7 @@ final class TransactionLoader {
   private static final int SHOWN = 60;
 
   private final TransactionTable.Builder table;
+  private @Nullable Unpacker unpacker;
 
   private TransactionLoader(boolean timed) {
     table = new TransactionTable.Builder(timed);
@@ -17,9 +18,32 @@ final class TransactionLoader {
   static TransactionTable load(List<Operation> operations, boolean timed) {
     TransactionLoader loader = new TransactionLoader(timed);
     for (int i = 0; i < operations.size(); i++) {
-      loader.add(operations.get(i));
+      if (!(operations instanceof OperationTable rows) || !loader.addPacked(rows, i)) {
+        loader.add(operations.get(i));
+      }
     }
     return loader.table.build();
+  }
+
+  /** Adds a transaction without making objects of it; false unless it is packed. */
+  private boolean addPacked(OperationTable rows, int row) {
+    Outcome outcome = rows.outcome(row);
+    Object value = outcome == Outcome.OK ? rows.output(row) : rows.input(row);
+    if (!(value instanceof PackedTransaction packed) || rows.key(row) != null) {
+      return false;
+    }
+    Unpacker copier = unpacker;
+    if (copier == null) {
+      copier = new Unpacker(packed.packer, table);
+      unpacker = copier;
+    } else if (copier.from != packed.packer) {
+      return false;
+    }
+    for (int i = 0; i < packed.codes.length; i += 2) {
+      copier.add(packed.codes[i], packed.codes[i + 1]);
+    }
+    table.end(rows.process(row), outcome, rows.invoked(row), rows.returned(row));
+    return true;
   }
 
   private void add(Operation op) {

@@ -48,15 +48,11 @@ final class Detector {
               + "(?:nil|-?\\d+|\\[-?\\d+ -?\\d+\\]|:\\S+))?|:nemesis\\s.*)");
 
   private static final Set<String> TYPES = Set.of("invoke", "ok", "fail", "info");
-  private static final long LONGEST_NAME = 1000;
 
   private Detector() {}
 
-  /** The format of a file that begins so; null if none does. */
+  /** The format of a text that begins so; null if none does. */
   static @Nullable Format of(byte[] head, int length) {
-    if (isDbcop(head, length)) {
-      return Format.DBCOP;
-    }
     List<String> lines = Words.text(head, 0, length).lines().map(String::strip).toList();
     int titles = 0;
     for (int i = 0; i < lines.size() && titles < TITLES; i++) {
@@ -171,31 +167,5 @@ final class Detector {
     } catch (HistoryException | IOException e) {
       return true;
     }
-  }
-
-  /** Five numbers, and then a text that has its length before it. */
-  private static boolean isDbcop(byte[] head, int length) {
-    int at = 5 * Long.BYTES;
-    if (length < at + Long.BYTES) {
-      return false;
-    }
-    long size = number(head, at);
-    if (size < 0 || size > LONGEST_NAME || number(head, Long.BYTES) <= 0) {
-      return false;
-    }
-    for (int i = at + Long.BYTES; i < Math.min(length, at + Long.BYTES + size); i++) {
-      if (head[i] >= 0 && head[i] < ' ') {
-        return false;
-      }
-    }
-    return number(head, 0) >>> 32 == 0;
-  }
-
-  private static long number(byte[] bytes, int at) {
-    long n = 0;
-    for (int i = Long.BYTES - 1; i >= 0; i--) {
-      n = n << Byte.SIZE | (bytes[at + i] & 0xff);
-    }
-    return n;
   }
 }

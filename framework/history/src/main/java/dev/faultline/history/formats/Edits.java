@@ -45,27 +45,46 @@ final class Edits {
 
   /** The operations with other names of functions, where these have one. */
   static List<Operation> renamed(List<Operation> operations, Map<String, String> functions) {
-    List<Operation> renamed = new ArrayList<>(operations.size());
-    for (Operation op : operations) {
-      renamed.add(
-          new Operation(
-              op.id(),
-              op.process(),
-              functions.getOrDefault(op.f(), op.f()),
-              op.key(),
-              op.input(),
-              op.output(),
-              op.outcome(),
-              op.error(),
-              op.invoked(),
-              op.invokeTime(),
-              op.returned(),
-              op.returnTime(),
-              op.client(),
-              op.node(),
-              op.intendedTime()));
-    }
-    return renamed;
+    return edited(
+        operations,
+        i -> true,
+        op ->
+            new Operation(
+                op.id(),
+                op.process(),
+                functions.getOrDefault(op.f(), op.f()),
+                op.key(),
+                op.input(),
+                op.output(),
+                op.outcome(),
+                op.error(),
+                op.invoked(),
+                op.invokeTime(),
+                op.returned(),
+                op.returnTime(),
+                op.client(),
+                op.node(),
+                op.intendedTime()));
+  }
+
+  /** The same operation of another process, after so many more invocations. */
+  static Operation moved(Operation op, int process, int by) {
+    return new Operation(
+        op.id() + by,
+        process,
+        op.f(),
+        op.key(),
+        op.input(),
+        op.output(),
+        op.outcome(),
+        op.error(),
+        op.invoked() + by,
+        op.invokeTime(),
+        op.returned() == Operation.NEVER ? Operation.NEVER : op.returned() + by,
+        op.returnTime(),
+        op.client(),
+        op.node(),
+        op.intendedTime());
   }
 
   /** The operations where a read that found nil says nothing: as if it had not happened. */

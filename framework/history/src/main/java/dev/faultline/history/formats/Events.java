@@ -6,7 +6,9 @@ import dev.faultline.history.Outcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,10 @@ final class Events {
   /** The function of a transaction, which Elle's histories leave out. */
   static final String TRANSACTION = "txn";
 
+  static final String NO_REASON = "no reason given";
+
   private static final long NOBODY = Long.MIN_VALUE;
+  private static final int MOST_COMPARED = 1000;
 
   /** One event; what it does not tell is null. */
   record ReadEvent(
@@ -70,9 +75,8 @@ final class Events {
     }
     switch (told.type()) {
       case "invoke" -> {
-        ReadEvent first = completed.peek();
-        if (first != null) {
-          throw strayed(first, NOBODY, Outcome.OK);
+        if (!completed.isEmpty()) {
+          dropCompleted();
         }
         recording.invoke(
             told.line(), begins(told), told.f(), told.key(), told.value(), told.time());
@@ -83,6 +87,21 @@ final class Events {
       default ->
           throw recording.wrong(told.line(), "type " + told.type(), "invoke, ok, fail or info");
     }
+  }
+
+  /** The file has invocations after all, so only remarks can stand before the first. */
+  private void dropCompleted() {
+    for (ReadEvent told : completed) {
+      if (outcome(told) != Outcome.INFO) {
+        throw strayed(told, NOBODY, Outcome.OK);
+      }
+      recording.omissions().add(Omission.Kind.REMARK, told.line());
+    }
+    completed.clear();
+  }
+
+  private static Outcome outcome(ReadEvent completion) {
+    return Outcome.valueOf(completion.type().toUpperCase(Locale.ROOT));
   }
 
   /** The process of an invocation; one that nobody names is a new one. */
@@ -97,7 +116,7 @@ final class Events {
 
   private void complete(ReadEvent told, Outcome outcome) {
     Object named = told.process();
-    long process = named != null ? recording.process(named) : first(told.f());
+    long process = named != null ? recording.process(named) : first(told);
     String opened = recording.f(process);
     if (opened == null) {
       stray(told, process, outcome);
@@ -115,37 +134,54 @@ final class Events {
         told.line(),
         process,
         outcome,
-        input == null && ok && GIVEN.contains(told.f()) ? told.value() : input,
+        input == null
+                && ((ok && GIVEN.contains(told.f())) || MicroOperations.isTransaction(told.value()))
+            ? told.value()
+            : input,
         ok ? told.value() : null,
         ok ? null : reason(told.error(), told.value()),
         told.time());
   }
 
-  /** Who began the operation of a function that was begun first, by nobody who has a name. */
-  private long first(String f) {
-    Deque<Long> open = nameless.get(f);
-    return open == null || open.isEmpty() ? NOBODY : open.remove();
+  /**
+   * The earliest open operation without a process that has this function; of transactions, the
+   * earliest with these micro-operations if there is one.
+   */
+  private long first(ReadEvent told) {
+    Deque<Long> open = nameless.get(told.f());
+    if (open == null || open.isEmpty()) {
+      return NOBODY;
+    }
+    if (open.size() > 1 && MicroOperations.isTransaction(told.value())) {
+      Iterator<Long> each = open.iterator();
+      for (int i = 0; i < MOST_COMPARED && each.hasNext(); i++) {
+        long process = each.next();
+        if (MicroOperations.match(recording.input(process), told.value())) {
+          each.remove();
+          return process;
+        }
+      }
+    }
+    return open.remove();
   }
 
   private static String reason(@Nullable Object error, @Nullable Object value) {
-    return error != null
-        ? String.valueOf(error)
-        : value instanceof String s ? s : "no reason given";
+    return error != null ? String.valueOf(error) : value instanceof String s ? s : NO_REASON;
   }
 
   /** A completion of nothing that is open. */
   private void stray(ReadEvent told, long process, Outcome outcome) {
-    if (outcome == Outcome.INFO) {
-      // Clients may tell of things that are no operations.
-      recording.omissions().add(Omission.Kind.REMARK, told.line());
-      return;
-    }
-    boolean transaction = told.f().equals(TRANSACTION) && told.value() instanceof List<?>;
+    boolean transaction =
+        (told.f().equals(TRANSACTION) && told.value() instanceof List<?>)
+            || MicroOperations.isTransaction(told.value());
     if (transaction && recording.events() == 0) {
       completed.add(told);
-      return;
+    } else if (outcome == Outcome.INFO) {
+      // Clients may tell of things that are no operations.
+      recording.omissions().add(Omission.Kind.REMARK, told.line());
+    } else {
+      throw strayed(told, process, outcome);
     }
-    throw strayed(told, process, outcome);
   }
 
   private HistoryException strayed(ReadEvent told, long process, Outcome outcome) {
@@ -169,6 +205,8 @@ final class Events {
     for (ReadEvent told : completed) {
       long now = recording.now();
       recording.invoke(told.line(), ++process, told.f(), told.key(), told.value(), now);
+      Object named = told.process();
+      recording.session(named == null ? process : recording.process(named), outcome(told));
     }
     process = first;
     for (ReadEvent told : completed) {
@@ -176,7 +214,7 @@ final class Events {
       recording.complete(
           told.line(),
           ++process,
-          ok ? Outcome.OK : Outcome.FAIL,
+          outcome(told),
           told.value(),
           ok ? told.value() : null,
           ok ? null : reason(told.error(), null),

@@ -56,12 +56,17 @@ public final class Formats {
    * nothing was recorded, which is no mistake.
    */
   private static Format forced(Format format, String name, byte[] head) {
-    if (format.transactions() && Detector.of(head, head.length) != format) {
+    if (format.transactions() && recognised(head) != format) {
       throw new HistoryException(
           "%s, line 1: '%s' is nothing of %s (%s)"
               .formatted(name, Words.beginning(head), format.id(), format.summary()));
     }
     return format;
+  }
+
+  private static @Nullable Format recognised(byte[] head) {
+    Format plain = Signatures.of(head);
+    return plain != null ? plain : Detector.of(head, head.length);
   }
 
   private static InputStream joined(byte[] head, InputStream rest) {
@@ -77,6 +82,11 @@ public final class Formats {
    */
   public static List<String> write(Imported read, Format format, @Nullable String model, Path file)
       throws IOException {
+    if (read.meaning().format().transactions()) {
+      throw new HistoryException(
+          ("%s has sessions but no times, which %s would add; nothing was written, check the file as it is")
+              .formatted(read.meaning().format().id(), format.id()));
+    }
     boolean done = false;
     try (Writer out = Files.newBufferedWriter(file)) {
       write(read.history(), format, model, out);
@@ -134,7 +144,7 @@ public final class Formats {
     if (head.length == 0) {
       throw new HistoryException(name + ": an empty file; nothing was recorded, or it was lost");
     }
-    Format found = Detector.of(head, head.length);
+    Format found = recognised(head);
     if (found == null) {
       throw new HistoryException(
           "%s: begins like no format that is known; force a format with --format: %s"
@@ -149,11 +159,12 @@ public final class Formats {
     return switch (format) {
       case EDN, JSON -> {
         Text text = new Text(name, in, format == Format.JSON);
-        yield recording.imported(Guess.maps(format, Maps.read(text, recording)));
+        yield recording.imported(
+            Guess.maps(format, Maps.read(text, recording), recording.sessions()));
       }
       case HISTORY_TXT, JEPSEN_LOG -> {
         OperationTable ops = JepsenLines.read(name, new Lines(name, in), recording);
-        yield recording.imported(Guess.maps(format, ops));
+        yield recording.imported(Guess.maps(format, ops, recording.sessions()));
       }
       case KV -> recording.imported(Guess.kv(Maps.read(new Text(name, in, false), recording)));
       case ETCD -> {

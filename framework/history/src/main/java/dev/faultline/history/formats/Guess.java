@@ -120,6 +120,11 @@ final class Guess {
         && format != Format.ETCD) {
       notes.add("what failed is left out, for %s has no such thing".formatted(format.id()));
     }
+    Written written = read.meaning().written();
+    if (written != null && !written.sessions().isEmpty()) {
+      notes.add(
+          "the order within sessions is lost: transactions without invocations all overlap, each in a process of its own");
+    }
     return notes;
   }
 
@@ -128,11 +133,11 @@ final class Guess {
   }
 
   static Meaning ours(History history) {
-    return Understanding.of(Format.NATIVE, history.operations(), Choices.NONE).meaning();
+    return Understanding.of(Format.NATIVE, history.operations(), List.of(), Choices.NONE).meaning();
   }
 
   /** What Knossos' rules make of operations. */
-  static Imported maps(Format format, OperationTable read) {
-    return Understanding.of(format, read, Choices.NONE);
+  static Imported maps(Format format, OperationTable read, List<Integer> sessions) {
+    return Understanding.of(format, read, sessions, Choices.NONE);
   }
 }

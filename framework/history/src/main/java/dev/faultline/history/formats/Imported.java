@@ -25,9 +25,12 @@ public record Imported(
 
   /**
    * The same file as a checker of isolation takes it: every read of nil is there, and the notes say
-   * what was assumed.
+   * what was assumed. A file without transactions stays as it is. Apply {@link Choices} first.
+   *
+   * @throws dev.faultline.history.HistoryException if a history of comments is too large
    */
   public Imported asTransactions() {
-    return meaning.property().equals(Meaning.ISOLATION) ? this : Choices.asWritten(this);
+    Written written = meaning.written();
+    return written == null ? this : written.asTransactions(this);
   }
 }

@@ -152,7 +152,7 @@ final class JepsenLines {
     text.over(bytes, place.typeEnd(), to, lines.number());
     Object f = text.value();
     boolean told = type.equals("invoke") || type.equals("ok");
-    Object value = told && text.ahead() != Source.END ? text.value() : null;
+    Object value = told && text.ahead() != Source.END ? text.eventValue() : null;
     events.take(
         new Events.ReadEvent(
             lines.number(),

@@ -1,8 +1,11 @@
 package dev.faultline.history.formats;
 
+import dev.faultline.history.HistoryException;
 import dev.faultline.json.Json;
 import dev.faultline.json.JsonException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,38 +22,66 @@ final class JsonLines {
   private static final Set<String> OURS =
       Set.of("client", "intended", "late", "fault", "phase", "incarnation", "seq", "crc");
 
+  /** By process: the value that it has open. */
+  private final Map<@Nullable Object, Object> asked = new HashMap<>();
+
+  private boolean ours;
+
   private JsonLines() {}
 
   /** Whether lines are of Faultline's own format. */
   static boolean areOurs(List<String> lines) {
-    Map<@Nullable Object, Object> asked = new HashMap<>();
-    boolean keys = false;
+    JsonLines seen = new JsonLines();
     for (String line : lines) {
-      if (line.isEmpty()) {
-        continue;
-      }
-      Map<?, ?> map = map(line);
-      if (map == null) {
+      if (!line.isEmpty() && seen.decides(map(line))) {
         break;
       }
-      if (map.containsKey("faultline") || map.keySet().stream().anyMatch(OURS::contains)) {
-        return true;
-      }
-      if (!map.containsKey("index") || !map.containsKey("time")) {
-        return false;
-      }
-      keys |= map.containsKey("key");
-      Object given = "invoke".equals(map.get("type")) ? null : asked.remove(map.get("process"));
-      Object value = map.get("value");
-      if (value != null && "invoke".equals(map.get("type"))) {
-        asked.put(map.get("process"), value);
-      } else if (given != null && "ok".equals(map.get("type"))) {
-        if (value == null || value.equals(given)) {
-          return value == null;
-        }
-      }
     }
-    return keys;
+    return seen.ours;
+  }
+
+  /** The same of a text, without loading the library for JSON. */
+  static boolean areOurs(Text text) {
+    JsonLines seen = new JsonLines();
+    boolean decided = false;
+    while (!decided) {
+      decided = seen.decides(nextLine(text));
+    }
+    return seen.ours;
+  }
+
+  private static @Nullable Map<?, ?> nextLine(Text text) {
+    try {
+      text.ahead();
+      long line = text.line();
+      return text.value() instanceof Map<?, ?> map && text.line() == line ? map : null;
+    } catch (HistoryException | IOException e) {
+      return null;
+    }
+  }
+
+  /** Takes a line, null if it is no map; whether no more are needed. */
+  private boolean decides(@Nullable Map<?, ?> map) {
+    if (map == null) {
+      return true;
+    }
+    boolean marked = map.containsKey("faultline") || !Collections.disjoint(OURS, map.keySet());
+    if (marked || !map.containsKey("index") || !map.containsKey("time")) {
+      ours = marked;
+      return true;
+    }
+    ours |= map.containsKey("key");
+    Object given = "invoke".equals(map.get("type")) ? null : asked.remove(map.get("process"));
+    Object value = map.get("value");
+    if (value != null && "invoke".equals(map.get("type"))) {
+      asked.put(map.get("process"), value);
+    } else if (given != null
+        && "ok".equals(map.get("type"))
+        && (value == null || value.equals(given))) {
+      ours = value == null;
+      return true;
+    }
+    return false;
   }
 
   /** Whether a line is of a logger of Jepsen's that writes JSON. */

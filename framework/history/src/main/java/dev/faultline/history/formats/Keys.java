@@ -85,7 +85,9 @@ enum Keys {
   }
 
   private static boolean isCertain(String f, List<?> asked) {
-    return f.equals("cas") || (!GIVES.contains(f) && isNothing(asked.get(1)));
+    return f.equals("cas")
+        || MicroOperations.isTransaction(asked.get(1))
+        || (!GIVES.contains(f) && isNothing(asked.get(1)));
   }
 
   /** Nil, or a value with a version of which nothing is known yet: {@code [nil nil]}. */

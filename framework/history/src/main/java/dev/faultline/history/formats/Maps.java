@@ -2,6 +2,7 @@ package dev.faultline.history.formats;
 
 import dev.faultline.history.HistoryException;
 import dev.faultline.history.OperationTable;
+import dev.faultline.history.PackedTransaction;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +18,13 @@ final class Maps {
   private final Text text;
   private final Recording recording;
   private final Events events;
+  private final EventScanner usual;
 
   private Maps(Text text, Recording recording) {
     this.text = text;
     this.recording = recording;
     events = new Events(recording);
+    usual = new EventScanner(text, recording);
   }
 
   /** All operations of a file. */
@@ -57,6 +60,9 @@ final class Maps {
         return;
       }
       events.take(told);
+      if (told.value() instanceof PackedTransaction && recording.events() > 0) {
+        usual.run();
+      }
     }
   }
 
@@ -106,7 +112,7 @@ final class Maps {
         case "type" -> type = text.value();
         case "f" -> f = text.value();
         case "key" -> key = text.value();
-        case "value" -> value = text.value();
+        case "value" -> value = text.eventValue();
         case "time" -> at = text.isPlain() ? text.plain() : time(text.value(), at);
         case "error" -> error = text.value();
         default -> text.skip();

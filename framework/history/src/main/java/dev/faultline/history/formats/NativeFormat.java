@@ -5,7 +5,9 @@ import dev.faultline.history.OperationTable;
 import dev.faultline.history.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NativeFormat {
   private static final int PROCESSES = 1 << 12;
+  private static final int RETIRED = -1;
   private static final String CRC = ",\"crc\":\"";
   private static final int DIGITS = 8;
   private static final int SEAL = CRC.length() + DIGITS + 2;
@@ -45,13 +48,16 @@ final class NativeFormat {
   }
 
   private final Words words = new Words();
+  private final TransactionScanner transactions = new TransactionScanner(true, words);
   private final CRC32C crc = new CRC32C();
   private final OperationTable.Builder rows = new OperationTable.Builder();
 
-  /** By process: the row that it has open, and one more. */
+  /** By process: the row that it has open, and one more; or 0, or {@link #RETIRED}. */
   private final int[] open = new int[PROCESSES];
 
-  private final boolean[] retired = new boolean[PROCESSES];
+  /** The same of processes with greater numbers. */
+  private final Map<Integer, Integer> many = new HashMap<>();
+
   private byte[] bytes = new byte[0];
   private int at;
   private int to;
@@ -105,11 +111,11 @@ final class NativeFormat {
       switch (name) {
         case "index" -> line.index = number();
         case "time" -> line.time = number();
-        case "process" -> line.process = (int) Math.min(number(), PROCESSES);
+        case "process" -> line.process = Math.clamp(number(), -1, Integer.MAX_VALUE);
         case "type" -> line.type = text();
         case "f" -> line.f = text();
         case "key" -> line.key = value(0);
-        case "value" -> line.value = value(0);
+        case "value" -> line.value = eventValue();
         case "error" -> line.error = text();
         case "client" -> line.client = text();
         case "node" -> line.node = text();
@@ -126,7 +132,11 @@ final class NativeFormat {
     } while (comma());
     expect('}');
     boolean told = line.time != Long.MIN_VALUE && !line.f.isEmpty();
-    if (at != to || !told || line.index <= last || line.process < 0 || line.process >= PROCESSES) {
+    if (at != to
+        || !told
+        || line.index <= last
+        || line.process < 0
+        || line.process == Integer.MAX_VALUE) {
       throw new NotSealed();
     }
     last = line.index;
@@ -163,14 +173,15 @@ final class NativeFormat {
   }
 
   private void pair() throws NotSealed {
-    int opened = open[line.process] - 1;
+    int state = line.process < PROCESSES ? open[line.process] : many.getOrDefault(line.process, 0);
+    int opened = state - 1;
     if (line.type.equals("invoke")) {
-      if (opened >= 0 || retired[line.process]) {
+      if (state != 0) {
         throw new NotSealed();
       }
       int row = rows.invoke(line.process, line.f, line.key, line.value, line.index, line.time);
       rows.who(row, line.client, line.node, line.intended);
-      open[line.process] = row + 1;
+      state(row + 1);
       return;
     }
     if (opened < 0 || !rows.f(opened).equals(line.f)) {
@@ -183,9 +194,16 @@ final class NativeFormat {
           case "info" -> Outcome.INFO;
           default -> throw new NotSealed();
         };
-    retired[line.process] = outcome == Outcome.INFO;
-    open[line.process] = 0;
+    state(outcome == Outcome.INFO ? RETIRED : 0);
     rows.complete(opened, outcome, line.value, line.error, line.index, line.time);
+  }
+
+  private void state(int state) {
+    if (line.process < PROCESSES) {
+      open[line.process] = state;
+    } else {
+      many.put(line.process, state);
+    }
   }
 
   private void expect(char c) throws NotSealed {
@@ -229,6 +247,15 @@ final class NativeFormat {
     }
     at = i;
     return negative ? -n : n;
+  }
+
+  private @Nullable Object eventValue() throws NotSealed {
+    Object packed = transactions.scan(bytes, at, to);
+    if (packed == null) {
+      return value(0);
+    }
+    at = transactions.at;
+    return packed;
   }
 
   private @Nullable Object value(int depth) throws NotSealed {

@@ -3,6 +3,7 @@ package dev.faultline.history.formats;
 import dev.faultline.history.HistoryException;
 import dev.faultline.history.OperationTable;
 import dev.faultline.history.Outcome;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,9 @@ final class Recording {
 
   private final Map<Long, Integer> renamed = new HashMap<>();
 
+  /** The same of processes with small numbers; 0 for one that has its own. */
+  private final int[] fewRenamed = new int[FEW];
+
   /** Names that are texts, each with its number. */
   private final Map<String, Long> numbers = new HashMap<>();
 
@@ -46,6 +50,7 @@ final class Recording {
 
   private long nameless = FIRST_NAMELESS;
 
+  private final List<Integer> sessions = new ArrayList<>();
   private final Omissions omissions = new Omissions();
   private @Nullable String leftOut;
   private int fresh = FIRST_FRESH;
@@ -138,6 +143,9 @@ final class Recording {
   }
 
   private int known(long process) {
+    if (process >= 0 && process < FEW) {
+      return fewRenamed[(int) process] == 0 ? (int) process : fewRenamed[(int) process];
+    }
     Integer other = renamed.isEmpty() ? null : renamed.get(process);
     if (other != null) {
       return other;
@@ -148,6 +156,14 @@ final class Recording {
     int given = fresh++;
     renamed.put(process, given);
     return given;
+  }
+
+  private void rename(long process) {
+    if (process >= 0 && process < FEW) {
+      fewRenamed[(int) process] = fresh++;
+    } else {
+      renamed.put(process, fresh++);
+    }
   }
 
   /** A completion; {@code output} is null unless it took effect. */
@@ -165,11 +181,26 @@ final class Recording {
     }
     put(process, 0);
     if (outcome == Outcome.INFO) {
-      renamed.put(process, fresh++);
-      clients.computeIfPresent(process, (number, client) -> client + "'");
+      rename(process);
+      if (process >= FIRST_NAMED) {
+        clients.computeIfPresent(process, (number, client) -> client + "'");
+      }
     }
     rows.input(open - 1, input);
     rows.complete(open - 1, outcome, output, error, events++, time);
+  }
+
+  /** Notes the session of the next transaction that has no invocation. */
+  void session(long process, Outcome outcome) {
+    sessions.add(known(process));
+    if (outcome == Outcome.INFO) {
+      rename(process);
+    }
+  }
+
+  /** See {@link Written#sessions}. */
+  List<Integer> sessions() {
+    return sessions;
   }
 
   /** All operations that are open end unknown. */
@@ -186,7 +217,7 @@ final class Recording {
 
   private void lose(long process) {
     put(process, 0);
-    renamed.put(process, fresh++);
+    rename(process);
   }
 
   /** Where to count what is in no operation. */

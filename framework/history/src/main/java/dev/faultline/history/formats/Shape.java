@@ -3,6 +3,7 @@ package dev.faultline.history.formats;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationColumns;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.PackedTransaction;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What functions and kinds of values operations have. */
 final class Shape {
-  private static final Set<String> SMALL = Set.of("r", "w", "read", "write", "append");
-
   /** In the order in which they come. */
   final Set<String> functions = new LinkedHashSet<>();
 
@@ -51,7 +50,13 @@ final class Shape {
         last = columns.f(i);
         shape.functions.add(last);
       }
-      shape.see(last, columns.input(i), columns.output(i));
+      Object output = columns.output(i);
+      if (output instanceof PackedTransaction || columns.input(i) instanceof PackedTransaction) {
+        shape.transactions = true;
+        shape.registers = false;
+        continue;
+      }
+      shape.see(last, columns.input(i), output);
       if (last.equals("cas")) {
         shape.refusedSwaps |= columns.ok(i) && Boolean.FALSE.equals(columns.output(i));
         shape.failedSwaps |= columns.outcome(i) == Outcome.FAIL;
@@ -61,7 +66,8 @@ final class Shape {
   }
 
   private void see(String f, @Nullable Object input, @Nullable Object output) {
-    if (input instanceof List<?> parts && !parts.isEmpty() && parts.get(0) instanceof List<?>) {
+    Object value = input == null && MicroOperations.isTransaction(output) ? output : input;
+    if (value instanceof List<?> parts && !parts.isEmpty() && parts.get(0) instanceof List<?>) {
       transaction(parts);
     }
     if (f.equals("read") && output != null) {
@@ -76,11 +82,7 @@ final class Shape {
   private void transaction(List<?> parts) {
     boolean all = true;
     for (Object part : parts) {
-      boolean fits =
-          part instanceof List<?> three
-              && three.size() == 3
-              && three.get(0) instanceof String small
-              && SMALL.contains(small);
+      boolean fits = MicroOperations.isOne(part);
       all &= fits;
       registers &=
           fits

@@ -24,6 +24,7 @@ final class Text extends Source {
   private int from;
 
   private final Members members = new Members();
+  final TransactionScanner transactions = new TransactionScanner(json, words);
 
   /** The number that {@link #isPlain} saw, and where it ends. */
   private long plain;
@@ -198,6 +199,16 @@ final class Text extends Source {
     } else {
       Object unused = value();
     }
+  }
+
+  /** The next value, packed if it is a usual transaction. */
+  @Nullable Object eventValue() throws IOException {
+    Object packed = ahead() == '[' ? transactions.scan(bytes, at, filled) : null;
+    if (packed == null) {
+      return value();
+    }
+    at = transactions.at;
+    return packed;
   }
 
   /** The next value. */

@@ -15,7 +15,7 @@ final class Understanding {
   /** The note where reads of nothing are not judged. */
   static final String SILENT = "A read of nil says nothing.";
 
-  private static final String LINES = "Precedence is the order of events.";
+  static final String LINES = "Precedence is the order of events.";
   private static final String FAILED = "What failed did not happen, a compare-and-set too.";
   private static final String OPEN = "What never returned may take effect at any time, or never.";
 
@@ -25,20 +25,25 @@ final class Understanding {
 
   private final Format format;
   private final List<Operation> written;
+  private final List<Integer> sessions;
   private final Choices choices;
   private final List<String> notes = new ArrayList<>(List.of(LINES, FAILED, OPEN));
 
   private List<Operation> broken = List.of();
+  private @Nullable Transactions transactions;
 
-  private Understanding(Format format, List<Operation> written, Choices choices) {
+  private Understanding(
+      Format format, List<Operation> written, List<Integer> sessions, Choices choices) {
     this.format = format;
     this.written = written;
+    this.sessions = sessions;
     this.choices = choices;
   }
 
   /** What was written in this format. */
-  static Imported of(Format format, List<Operation> written, Choices choices) {
-    return new Understanding(format, written, choices).imported();
+  static Imported of(
+      Format format, List<Operation> written, List<Integer> sessions, Choices choices) {
+    return new Understanding(format, written, sessions, choices).imported();
   }
 
   /** The same file with other choices; as it is where its format leaves nothing open. */
@@ -48,7 +53,7 @@ final class Understanding {
     if (written == null || (choices.equals(Choices.NONE) && format != Format.NATIVE)) {
       return read;
     }
-    Imported other = of(format, written.operations(), choices);
+    Imported other = of(format, written.operations(), written.sessions(), choices);
     boolean same = other.history().operations() == written.operations();
     return new Imported(
         same && format == Format.NATIVE ? read.history() : other.history(),
@@ -72,6 +77,7 @@ final class Understanding {
       operations = Versions.left(operations);
       notes.add("Values have versions, which must not go back and have one value each.");
     }
+    List<Operation> undrained = operations;
     boolean drained = Drains.areIn(operations);
     if (drained) {
       operations = Drains.asDequeues(operations);
@@ -80,6 +86,9 @@ final class Understanding {
     operations = Accounts.byName(operations);
     Shape shape = Shape.of(operations);
     Kind kind = Kind.of(operations, shape, drained);
+    if (shape.transactions || kind.property().equals(Meaning.ISOLATION)) {
+      transactions = new Transactions(undrained, !shape.transactions, List.copyOf(notes));
+    }
     if (shape.transactions && !shape.functions.equals(Set.of("txn"))) {
       Map<String, String> names = new LinkedHashMap<>();
       shape.functions.forEach(f -> names.put(f, "txn"));
@@ -119,6 +128,6 @@ final class Understanding {
         notes,
         kind.weaker(),
         keysUnclear,
-        new Written(written, broken));
+        new Written(written, broken, sessions, transactions));
   }
 }

@@ -1,0 +1,137 @@
+package dev.faultline.history.formats;
+
+import dev.faultline.history.HistoryException;
+import dev.faultline.history.Outcome;
+import dev.faultline.history.PackedTransaction;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the usual events of transactions from EDN or JSON: maps in one line whose other members are
+ * whole numbers. {@link Maps} reads all other events, and would read these the same, but a cold JVM
+ * takes longer to compile it than to run this.
+ */
+final class EventScanner {
+  private static final long TYPE = TransactionScanner.word("type");
+  private static final long PROCESS = TransactionScanner.word("process");
+  private static final long TIME = TransactionScanner.word("time");
+  private static final long VALUE = TransactionScanner.word("value");
+  private static final long F = TransactionScanner.word("f");
+  private static final long KEY = TransactionScanner.word("key");
+  private static final long ERROR = TransactionScanner.word("error");
+  private static final long TXN = TransactionScanner.word(Events.TRANSACTION);
+  private static final long INVOKE = TransactionScanner.word("invoke");
+  private static final long OK = TransactionScanner.word("ok");
+  private static final long FAIL = TransactionScanner.word("fail");
+  private static final long INFO = TransactionScanner.word("info");
+
+  private final Text text;
+  private final TransactionScanner in;
+  private final Recording recording;
+
+  // The event at hand.
+  private long type;
+  private long process;
+  private long time;
+  private @Nullable PackedTransaction value;
+
+  EventScanner(Text text, Recording recording) {
+    this.text = text;
+    this.in = text.transactions;
+    this.recording = recording;
+  }
+
+  /** Takes events up to the first unusual one, which is next in the text afterwards. */
+  void run() throws IOException {
+    while (true) {
+      int last = text.filled - 1;
+      while (last >= text.at && text.bytes[last] != '}') {
+        last--;
+      }
+      if (last < text.at || !takeUpTo(last) || recording.full() || !more()) {
+        return;
+      }
+    }
+  }
+
+  private boolean more() throws IOException {
+    try {
+      return text.more(text.at);
+    } catch (HistoryException e) {
+      throw recording.before(e);
+    }
+  }
+
+  private boolean takeUpTo(int last) {
+    in.over(text.bytes, last);
+    while (text.at <= last) {
+      if (recording.full() || !scan() || !record()) {
+        return false;
+      }
+      text.at = in.at;
+    }
+    return true;
+  }
+
+  private boolean scan() {
+    byte[] bytes = text.bytes;
+    for (int c = bytes[text.at]; c != '{'; c = bytes[++text.at]) {
+      if (c == '\n') {
+        text.line++;
+      } else if (c != ',' && c != ' ' && c != '\r') {
+        return false;
+      }
+    }
+    in.at = text.at + 1;
+    type = 0;
+    process = -1;
+    time = recording.now();
+    value = null;
+    while (true) {
+      long name = in.word();
+      if (name < 0 || !in.skip(text.json ? ':' : ' ')) {
+        return false;
+      }
+      if (name == VALUE) {
+        value = in.transaction();
+        if (value == null) {
+          return false;
+        }
+      } else if (name == TYPE || name == F) {
+        long word = in.word();
+        if (word < 0 || (name == F && word != TXN)) {
+          return false;
+        }
+        type = name == TYPE ? word : type;
+      } else {
+        long number = in.number();
+        if (number < 0 || name == KEY || name == ERROR) {
+          return false;
+        }
+        process = name == PROCESS ? number : process;
+        time = name == TIME ? number : time;
+      }
+      if (!in.skip(bytes[in.at] == ' ' ? ' ' : ',')) {
+        return bytes[in.at++] == '}' && process >= 0 && value != null;
+      }
+    }
+  }
+
+  private boolean record() {
+    if (type == INVOKE) {
+      recording.invoke(text.line, process, Events.TRANSACTION, null, value, time);
+      return true;
+    }
+    boolean ok = type == OK;
+    Object input = recording.input(process);
+    if (!(ok || type == FAIL || type == INFO)
+        || input == null
+        || !Events.TRANSACTION.equals(recording.f(process))) {
+      return false;
+    }
+    Outcome outcome = ok ? Outcome.OK : type == FAIL ? Outcome.FAIL : Outcome.INFO;
+    recording.complete(
+        text.line, process, outcome, input, ok ? value : null, ok ? null : Events.NO_REASON, time);
+    return true;
+  }
+}

@@ -1,0 +1,84 @@
+package dev.faultline.history.formats;
+
+import dev.faultline.history.HistoryException;
+import dev.faultline.history.PackedTransaction;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises files of transactions by their first event. {@link Detector}, which knows all text
+ * formats, takes longer to start than many of these files take to read.
+ */
+final class Signatures {
+  private static final long LONGEST_NAME = 1000;
+
+  private Signatures() {}
+
+  /** The format of a file that begins so; null if its first event does not tell. */
+  static @Nullable Format of(byte[] head) {
+    if (isDbcop(head, head.length)) {
+      return Format.DBCOP;
+    }
+    if (head.length < 4) {
+      return null;
+    }
+    if ((head[0] == 'r' || head[0] == 'w') && head[1] == '(' && Character.isDigit(head[2])) {
+      return Format.PLUME;
+    }
+    int map = head[0] == '[' ? 1 : 0;
+    boolean json = head[map + 1] == '"';
+    if (head[map] != '{' || !(json || head[map + 1] == ':') || !invokesTransaction(head, json)) {
+      return null;
+    }
+    if (json && map == 0 && JsonLines.areOurs(new Text("", new ByteArrayInputStream(head), true))) {
+      return Format.NATIVE;
+    }
+    return json ? Format.JSON : Format.EDN;
+  }
+
+  private static boolean invokesTransaction(byte[] head, boolean json) {
+    Text in = new Text("", new ByteArrayInputStream(head), json);
+    boolean invokes = false;
+    boolean transaction = false;
+    try {
+      in.opens('[');
+      in.opens('{');
+      in.members();
+      for (String name = in.member(); name != null; name = in.member()) {
+        Object value = in.eventValue();
+        invokes |= name.equals("type") && "invoke".equals(value);
+        transaction |= name.equals("value") && value instanceof PackedTransaction;
+      }
+    } catch (HistoryException | IOException e) {
+      return false;
+    }
+    return invokes && transaction;
+  }
+
+  /** Five numbers, and then a text that has its length before it. */
+  private static boolean isDbcop(byte[] head, int length) {
+    int at = 5 * Long.BYTES;
+    if (length < at + Long.BYTES) {
+      return false;
+    }
+    long size = number(head, at);
+    if (size < 0 || size > LONGEST_NAME || number(head, Long.BYTES) <= 0) {
+      return false;
+    }
+    for (int i = at + Long.BYTES; i < Math.min(length, at + Long.BYTES + size); i++) {
+      if (head[i] >= 0 && head[i] < ' ') {
+        return false;
+      }
+    }
+    return number(head, 0) >>> 32 == 0;
+  }
+
+  private static long number(byte[] bytes, int at) {
+    long n = 0;
+    for (int i = Long.BYTES - 1; i >= 0; i--) {
+      n = n << Byte.SIZE | (bytes[at + i] & 0xff);
+    }
+    return n;
+  }
+}
