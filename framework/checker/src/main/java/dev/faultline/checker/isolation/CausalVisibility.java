@@ -5,7 +5,6 @@ import static dev.faultline.history.TransactionTable.NONE;
 import dev.faultline.checker.Budget;
 import dev.faultline.checker.isolation.IsolationLevel.Precedence;
 import dev.faultline.history.TransactionTable;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,17 +12,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Happens-before is covered by paths, which are the sessions if those count, and kept as vector
  * clocks over them. Of each path, only the last visible writer of a key matters. That takes O(n·k)
- * for k paths (Møldrup and Pavlogiannis, 2025). The clocks are computed for a few paths at a time,
+ * for k paths (Møldrup and Pavlogiannis, 2025). The clocks are computed for some paths at a time,
  * so memory does not grow with k.
  */
 final class CausalVisibility {
-  private static final int WIDEST = 64;
+  private static final int WIDEST = 1024;
+  private static final int MOST_CELLS = 1 << 24;
 
   private final Reads reads;
   private final Versions versions;
   private final int transactions;
   private final DependencyGraph graph;
-  private final Groups readers;
   private final CommitOrder order;
   private final TopologicalSort sort;
   private final int[] paths;
@@ -31,17 +30,15 @@ final class CausalVisibility {
   /** By node: its place in the topological order, from 1. Clocks hold these. */
   private final int[] ranks;
 
-  private int pathCount;
-  private int width;
+  /** By node: where its clock is kept. Row 0 stays empty. */
+  private final int[] rows;
 
-  /** By rank, then by path: the last node of that path that is strictly before. */
-  private int[] clocks = new int[0];
+  private int pathCount;
 
   private CausalVisibility(Reads reads, Precedence precedence) {
     this.reads = reads;
     versions = reads.versions;
     transactions = versions.table.size();
-    readers = reads.readers();
     order = new CommitOrder(reads, precedence);
     graph = new DependencyGraph(versions, precedence, false);
     graph.addReads(reads);
@@ -49,6 +46,7 @@ final class CausalVisibility {
     sort = new TopologicalSort(graph, versions.schedule());
     paths = IntList.none(graph.nodeCount());
     ranks = new int[graph.nodeCount()];
+    rows = new int[graph.nodeCount()];
   }
 
   static @Nullable Violation check(Reads reads, Precedence precedence, Budget budget) {
@@ -58,8 +56,7 @@ final class CausalVisibility {
       return cycle;
     }
     check.cover(precedence != Precedence.UNORDERED);
-    check.requireAll(budget);
-    return check.order.violation(check::addPath);
+    return check.requireAll(budget);
   }
 
   /** A read of a list observes the writers of all elements; a node stands for each prefix. */
@@ -67,6 +64,7 @@ final class CausalVisibility {
     for (int key = 0; key < versions.table.keyCount(); key++) {
       int later = NONE;
       for (int v = reads.lists.lastSeen(key); v != key; v = reads.lists.previous(v)) {
+        Groups readers = reads.readers();
         if (later == NONE || readers.start(v) < readers.end(v)) {
           int prefix = graph.addNode();
           if (later != NONE) {
@@ -115,124 +113,92 @@ final class CausalVisibility {
     }
   }
 
-  private void requireAll(Budget budget) {
-    int[] sorted = sort.order();
-    int rows = sorted.length + 1;
-    width =
-        Math.clamp(Math.min(pathCount, Math.min(budget.bytes() / 8, 1 << 26) / rows), 1, WIDEST);
-    clocks = new int[rows * width];
-    IntList inOrder = new IntList(transactions);
-    for (int node : sorted) {
-      if (node < transactions) {
-        inOrder.add(node);
+  /** Gives each node a row for its clock, which is used again after its last successor. */
+  private int assignRows() {
+    int[] successors = new int[rows.length];
+    for (int edge = 0; edge < graph.edgeCount(); edge++) {
+      successors[graph.source(edge)]++;
+    }
+    IntList free = new IntList();
+    int count = 1;
+    for (int node : sort.order()) {
+      rows[node] = free.size() > 0 ? free.pop() : count++;
+      if (successors[node] == 0) {
+        free.add(rows[node]);
+      }
+      for (int edge = graph.first(node); edge != NONE; edge = graph.next(edge)) {
+        if (--successors[graph.source(edge)] == 0) {
+          free.add(rows[graph.source(edge)]);
+        }
       }
     }
-    Groups byKey = versions.byKey(inOrder.toArray());
-    KeyWriters writers = new KeyWriters();
+    return count;
+  }
+
+  private @Nullable Violation requireAll(Budget budget) {
+    int count = assignRows();
+    int width =
+        Math.clamp(
+            Math.min(pathCount, Math.min(budget.bytes() / 8, MOST_CELLS) / count), 1, WIDEST);
+    int[][] clocks = new int[count][width];
+    int[] nodes = sort.order();
+    PathWriters writers = new PathWriters(versions, order, nodes, ranks, paths, pathCount);
+    // Violations multiply the edges, so a cycle is looked for whenever these have grown much.
+    long checked = graph.edgeCount();
     for (int first = 0; first < pathCount; first += width) {
-      budget.poll();
-      for (int node : sorted) {
-        computeClock(node, first);
-      }
-      for (int key = 0; key < versions.table.keyCount(); key++) {
-        if (writers.collect(byKey, key, first)) {
-          writers.require(key);
-          for (int place = byKey.start(key); place < byKey.end(key); place++) {
-            writers.require(byKey.get(place));
+      writers.select(first, width);
+      for (int i = 0; i < nodes.length; i++) {
+        budget.poll(i);
+        visit(nodes[i], clocks, first, writers);
+        if (order.size() > 4 * checked) {
+          checked = order.size();
+          Violation early = order.violation(this::addPath);
+          if (early != null) {
+            return early;
           }
         }
       }
     }
+    return order.violation(this::addPath);
   }
 
-  private void computeClock(int node, int firstPath) {
-    int row = ranks[node] * width;
-    Arrays.fill(clocks, row, row + width, 0);
-    for (int edge = graph.first(node); edge != NONE; edge = graph.next(edge)) {
+  /** A clock has the rank of the last node of each path that its node is or follows. */
+  private void visit(int node, int[][] clocks, int firstPath, PathWriters writers) {
+    int[] clock = clocks[rows[node]];
+    int edge = graph.first(node);
+    System.arraycopy(
+        clocks[edge == NONE ? 0 : rows[graph.source(edge)]], 0, clock, 0, clock.length);
+    for (; edge != NONE; edge = graph.next(edge)) {
       int source = graph.source(edge);
-      int from = ranks[source] * width;
-      for (int i = 0; i < width; i++) {
-        clocks[row + i] = Math.max(clocks[row + i], clocks[from + i]);
-      }
       int column = paths[source] - firstPath;
-      if (column >= 0 && column < width) {
-        clocks[row + column] = Math.max(clocks[row + column], ranks[source]);
+      if (column < 0 || column >= clock.length || clock[column] < ranks[source]) {
+        join(clock, clocks[rows[source]]);
       }
+    }
+    if (node < transactions) {
+      for (int read = reads.start(node); read < reads.end(node); read++) {
+        int writer = versions.writer(reads.version(read));
+        writers.require(reads.version(read), clock, clocks[writer == NONE ? 0 : rows[writer]]);
+      }
+      for (int version = versions.start(node); version < versions.end(node); version++) {
+        writers.pass(version, ranks[node]);
+      }
+    }
+    int column = paths[node] - firstPath;
+    if (column >= 0 && column < clock.length) {
+      clock[column] = ranks[node];
     }
   }
 
-  /** The writers of one key on the paths at hand. */
-  private final class KeyWriters {
-    private final IntList columns = new IntList();
-    private final IntList[] ranksByColumn = new IntList[width];
-
-    /** By column: where the last search ended. Versions come in order, so the next ends near it. */
-    private final int[] cursors = new int[width];
-
-    private final int[] visible = new int[width];
-
-    KeyWriters() {
-      Arrays.setAll(ranksByColumn, unused -> new IntList());
-    }
-
-    boolean collect(Groups byKey, int key, int firstPath) {
-      while (columns.size() > 0) {
-        ranksByColumn[columns.pop()].truncate(0);
-      }
-      for (int place = byKey.start(key); place < byKey.end(key); place++) {
-        int writer = versions.writer(byKey.get(place));
-        int column = paths[writer] - firstPath;
-        if (column >= 0 && column < width) {
-          if (ranksByColumn[column].size() == 0) {
-            columns.add(column);
-            cursors[column] = 0;
-            ranksByColumn[column].add(0);
-          }
-          ranksByColumn[column].add(ranks[writer]);
-        }
-      }
-      return columns.size() > 0;
-    }
-
-    /** Orders what the readers of a version see before it, unless its writer sees that too. */
-    void require(int version) {
-      if (readers.start(version) == readers.end(version)) {
-        return;
-      }
-      Arrays.fill(visible, 0, columns.size(), 0);
-      for (int place = readers.start(version); place < readers.end(version); place++) {
-        int row = ranks[readers.get(place)] * width;
-        for (int i = 0; i < columns.size(); i++) {
-          visible[i] = Math.max(visible[i], clocks[row + columns.get(i)]);
-        }
-      }
-      int writer = versions.writer(version);
-      int own = writer == NONE ? 0 : ranks[writer] * width;
-      for (int i = 0; i < columns.size(); i++) {
-        int known = clocks[own + columns.get(i)];
-        int rank = visible[i] > known ? lastUpTo(columns.get(i), visible[i]) : 0;
-        if (rank > known) {
-          order.require(sort.order()[rank - 1], version, version);
-        }
-      }
-    }
-
-    private int lastUpTo(int column, int rank) {
-      IntList all = ranksByColumn[column];
-      int at = cursors[column];
-      while (at + 1 < all.size() && all.get(at + 1) <= rank) {
-        at++;
-      }
-      while (all.get(at) > rank) {
-        at--;
-      }
-      cursors[column] = at;
-      return all.get(at);
+  private static void join(int[] clock, int[] other) {
+    for (int i = 0; i < clock.length; i++) {
+      clock[i] = Math.max(clock[i], other[i]);
     }
   }
 
   /** Adds a shortest path from a writer to a reader of a version. */
   private void addPath(int writer, int version, IntList path) {
+    Groups readers = reads.readers();
     int[] successors = IntList.none(graph.nodeCount());
     IntList queue = new IntList();
     for (int place = readers.start(version); place < readers.end(version); place++) {

@@ -50,6 +50,11 @@ final class CommitOrder {
     }
   }
 
+  /** How many edges were required. */
+  int size() {
+    return causes.size();
+  }
+
   @Nullable Violation violation(Evidence evidence) {
     IntList transactions = new IntList();
     if (beforeInitial != NONE) {
