@@ -39,11 +39,6 @@ final class Counterexample {
     }
   }
 
-  /** The history that the transactions are of. */
-  Writes writes() {
-    return analysis.writes;
-  }
-
   /** In the order of the history. */
   int[] transactions() {
     return sorted(kept);

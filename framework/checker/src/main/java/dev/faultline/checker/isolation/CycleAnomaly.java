@@ -2,6 +2,7 @@ package dev.faultline.checker.isolation;
 
 import dev.faultline.checker.isolation.IsolationLevel.Base;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The name of a cycle. It follows from the weakest level that the witness breaks, since the edges
@@ -12,7 +13,11 @@ import java.util.List;
  */
 record CycleAnomaly(String clause, String title) {
   static CycleAnomaly of(List<Edge> cycle, IsolationLevel weakest) {
-    CycleAnomaly plain = plain(cycle, weakest.base());
+    String kinds = String.join(" ", cycle.stream().map(edge -> edge.kind.id()).sorted().toList());
+    if (kinds.equals("rw wr") && Objects.equals(cycle.get(0).key, cycle.get(1).key)) {
+      return new CycleAnomaly("internal", "Non-repeatable read");
+    }
+    CycleAnomaly plain = plain(kinds, weakest.base());
     return switch (weakest.precedence()) {
       case UNORDERED -> plain;
       case SESSION -> new CycleAnomaly(plain.clause + "-process", plain.title);
@@ -20,19 +25,13 @@ record CycleAnomaly(String clause, String title) {
     };
   }
 
-  private static CycleAnomaly plain(List<Edge> cycle, Base base) {
-    List<String> sorted = cycle.stream().map(edge -> edge.kind.id()).sorted().toList();
-    String kinds = String.join(" ", sorted);
-    boolean oneKey = cycle.stream().map(edge -> edge.key).distinct().count() == 1;
-    if (kinds.equals("rw wr") && oneKey) {
-      return new CycleAnomaly("internal", "Non-repeatable read");
-    }
+  private static CycleAnomaly plain(String kinds, Base base) {
     return switch (base) {
       case READ_UNCOMMITTED -> new CycleAnomaly("G0", "Write cycle");
       case READ_COMMITTED -> new CycleAnomaly("G1c", "Circular information flow");
       case CURSOR_STABILITY -> new CycleAnomaly("lost-update", "Lost update");
       case MONOTONIC_ATOMIC_VIEW, READ_ATOMIC ->
-          new CycleAnomaly("G-single", sorted.contains("wr") ? "Fractured read" : "Stale read");
+          new CycleAnomaly("G-single", kinds.contains("wr") ? "Fractured read" : "Stale read");
       case CAUSAL -> new CycleAnomaly("G-single", "Causality violation");
       case PARALLEL_SNAPSHOT_ISOLATION -> new CycleAnomaly("G-single", "Read skew");
       case SNAPSHOT_ISOLATION ->

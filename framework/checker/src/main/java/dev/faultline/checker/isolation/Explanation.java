@@ -6,7 +6,9 @@ import dev.faultline.checker.Budget;
 import dev.faultline.checker.Verdict;
 import dev.faultline.checker.Witness;
 import dev.faultline.checker.isolation.Transaction.Access;
+import dev.faultline.checker.oracle.IsolationOracle;
 import dev.faultline.history.History;
+import dev.faultline.history.TransactionTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -19,14 +21,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts a counterexample into words, after other code has confirmed it. */
 final class Explanation {
+  private static final int ORACLE_TRANSACTIONS = 6;
+  private static final int ORACLE_MICRO_OPERATIONS = 2000;
+
   private final History history;
+  private final Analysis analysis;
   private final Writes writes;
   private final int[] numbers;
   private final List<Transaction> transactions;
 
-  private Explanation(History history, Writes writes, int[] numbers) {
+  private Explanation(History history, Analysis analysis, int[] numbers) {
     this.history = history;
-    this.writes = writes;
+    this.analysis = analysis;
+    this.writes = analysis.writes;
     this.numbers = numbers;
     transactions = Arrays.stream(numbers).mapToObj(t -> Transaction.of(writes, t)).toList();
   }
@@ -42,11 +49,11 @@ final class Explanation {
     try {
       Counterexample example = new Counterexample(analysis, level, violation, budget);
       found = example.transactions();
-      Explanation words = new Explanation(history, example.writes(), found);
+      Explanation words = new Explanation(history, analysis.judgedAt(level.base()), found);
       ReadAnomaly anomaly = violation.anomaly;
       Analysis part = example.part();
       if (anomaly != null) {
-        return words.read(anomaly, example.writes(), words::name, level);
+        return words.read(anomaly, words.writes, words::name, level);
       }
       for (IsolationLevel weakest : IsolationLevel.ALL) {
         Violation again = level.implies(weakest) ? part.check(weakest, budget) : null;
@@ -69,7 +76,7 @@ final class Explanation {
           "cycle",
           new Witness(
               sentence.formatted(level, spent.what()),
-              new Explanation(history, analysis.writes, some).steps(key -> true)));
+              new Explanation(history, analysis, some).steps(key -> true)));
     }
   }
 
@@ -85,6 +92,13 @@ final class Explanation {
 
   private Verdict read(
       ReadAnomaly anomaly, Writes of, IntFunction<String> names, IsolationLevel level) {
+    TransactionTable part = Projection.onto(writes, numbers);
+    if (part.size() <= ORACLE_TRANSACTIONS
+        && part.microOperationCount() <= ORACLE_MICRO_OPERATIONS
+        && new Writes(part).distinct()
+        && IsolationOracle.holds(History.ofTransactions(part).operations(), "read-committed")) {
+      return unconfirmed(level);
+    }
     Object key = Access.of(of, anomaly.read()).key();
     return new Verdict.Invalid(
         anomaly.kind().clause,
@@ -110,9 +124,27 @@ final class Explanation {
               dependencies.size() < cycle.size()));
     }
     CycleAnomaly anomaly = CycleAnomaly.of(cycle, weakest);
+    if (cycle.size() == 2 && !cycle.getFirst().hasKey() && isNeverRead(cycle.getLast())) {
+      anomaly = new CycleAnomaly(anomaly.clause(), "Lost append");
+    }
     return new Verdict.Invalid(
         anomaly.clause(),
         new Witness(anomaly.sentence(cycle), steps(keys::contains), dependencies));
+  }
+
+  /** Whether an edge leads to appends that no read of the whole history shows. */
+  private boolean isNeverRead(Edge edge) {
+    Reads reads = analysis.reads();
+    Versions versions = reads.versions;
+    for (int v = versions.start(numbers[edge.to]); v < versions.end(numbers[edge.to]); v++) {
+      if (Objects.equals(writes.table.keyObject(versions.key(v)), edge.key)) {
+        return edge.kind != Edge.Kind.WR
+            && writes.isList(versions.key(v))
+            && reads.lists.violation() == null
+            && reads.lists.previous(v) == NONE;
+      }
+    }
+    return false;
   }
 
   /** A step for each transaction; of a long one, only what it did with the keys that matter. */

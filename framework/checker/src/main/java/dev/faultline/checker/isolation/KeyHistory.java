@@ -108,21 +108,23 @@ final class KeyHistory {
             .forEach(t -> edges.add(miss(read, t)));
       }
     }
+    Set<List<Integer>> ordered = new HashSet<>();
     reads.stream()
         .filter(KeyHistory::isList)
-        .max(Comparator.comparingInt(read -> shown(read).size()))
-        .ifPresent(longest -> addListOrder(longest, edges));
+        .sorted(Comparator.comparingInt(read -> -shown(read).size()))
+        .forEachOrdered(read -> addListOrder(read, ordered, edges));
     return edges;
   }
 
-  private void addListOrder(Use read, List<Edge> edges) {
+  private void addListOrder(Use read, Set<List<Integer>> ordered, List<Edge> edges) {
     List<Use> shown = shown(read);
     Set<Use> later = new LinkedHashSet<>(writes.values());
     later.addAll(lastWrites.values());
     for (Use first : shown) {
       later.remove(first);
       for (Use second : later) {
-        if (first.transaction != second.transaction) {
+        if (first.transaction != second.transaction
+            && ordered.add(List.of(first.transaction, second.transaction))) {
           Supplier<String> reason =
               () ->
                   "%s came before %s, since %s."

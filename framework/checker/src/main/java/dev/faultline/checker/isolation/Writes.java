@@ -8,6 +8,7 @@ import static dev.faultline.history.TransactionTable.WRITE;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.history.TransactionTable;
+import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -116,6 +117,11 @@ final class Writes {
   /** Whether a value does not tell its writer: it was written twice, or it is a written nil. */
   boolean ambiguous(int key, int value) {
     return value == NONE ? (uses[key] & ERASED) != 0 : repeated.get(value);
+  }
+
+  /** Whether no two writes have one value, and none writes nil. */
+  boolean distinct() {
+    return Arrays.stream(writers).filter(writer -> writer != NONE).count() == writeCount;
   }
 
   /** The first read of such a value, or {@code NONE}. */
