@@ -9,6 +9,7 @@ import dev.faultline.history.formats.Imported;
 import dev.faultline.history.formats.Meaning;
 import dev.faultline.json.JsonView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,10 +78,10 @@ final class ImportedIsolation {
     if (!result.undecided().isEmpty()) {
       parts.add("not decided in time: " + names(result.undecided()));
     }
-    String promised = result.strongest().isEmpty() ? null : promised(result.strongest().getFirst());
-    if (promised != null) {
-      parts.add("enough for " + promised);
-    }
+    result.strongest().stream()
+        .map(IsolationLevel::base)
+        .max(Comparator.naturalOrder())
+        .ifPresent(base -> parts.add("enough for " + promised(base)));
     return String.join("; ", parts);
   }
 
@@ -92,8 +93,8 @@ final class ImportedIsolation {
   }
 
   /** What databases call the strongest of their levels that this one includes. */
-  private static @Nullable String promised(IsolationLevel level) {
-    return switch (level.base()) {
+  private static String promised(IsolationLevel.Base base) {
+    return switch (base) {
       case READ_UNCOMMITTED -> "READ UNCOMMITTED in MySQL and SQL Server";
       case READ_COMMITTED, CURSOR_STABILITY -> "READ COMMITTED in the SQL standard";
       case MONOTONIC_ATOMIC_VIEW, READ_ATOMIC, CAUSAL, PARALLEL_SNAPSHOT_ISOLATION ->

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Judges a history in any format by what it means. */
 final class HistoryCheck {
+  private static final String VERIFIED = "verified: the order that was found, by other code";
+
   private final Path file;
   private final CheckCommand.Asked asked;
 
@@ -63,6 +65,10 @@ final class HistoryCheck {
     if (level != null) {
       params.put("level", level.id());
     }
+    boolean transactions = model == null && read.meaning().property().equals(Meaning.ISOLATION);
+    if (asked.verify() && (level != null || transactions)) {
+      params.put("verify", true);
+    }
     String property = level == null ? null : Meaning.ISOLATION;
     ImportedCheck check = ImportedCheck.of(read, property, params, asked.budgets());
     long millis = (System.nanoTime() - from) / 1_000_000;
@@ -80,6 +86,12 @@ final class HistoryCheck {
   }
 
   private static String verified(ImportedCheck check) {
+    if (check.property().equals(Meaning.ISOLATION)) {
+      return check.verdict() instanceof Verdict.Valid valid
+              && valid.evidence().containsKey("verified")
+          ? VERIFIED
+          : "not verified: only valid verdicts from snapshot isolation up have an order to replay";
+    }
     if (!check.property().equals(Meaning.LINEARIZABLE)) {
       return "not verified: %s finds no order to check".formatted(check.property());
     }
@@ -87,7 +99,7 @@ final class HistoryCheck {
       case Verdict.Valid valid -> {
         String problem = Certificate.problem(check.history(), check.params(), valid);
         yield problem == null
-            ? "verified: the order that was found, by other code"
+            ? VERIFIED
             : "WRONG: the order that was found does not hold: " + problem;
       }
       case Verdict.Invalid invalid ->

@@ -12,14 +12,24 @@ import org.jspecify.annotations.Nullable;
  * has inferred is kept for the next.
  */
 final class Analysis {
+  /** Fewer transactions are decided at once at any level. */
+  private static final int MANY = 500;
+
   final Writes writes;
+  private final boolean verify;
   private @Nullable Reads reads;
   private @Nullable VersionChains chains;
   private @Nullable Analysis acknowledged;
   private int solvedPairs;
 
   Analysis(Writes writes) {
+    this(writes, false);
+  }
+
+  /** With {@code verify}, an order found for snapshot isolation or above is replayed. */
+  Analysis(Writes writes, boolean verify) {
     this.writes = writes;
+    this.verify = verify;
   }
 
   /**
@@ -37,12 +47,23 @@ final class Analysis {
     if (reads().violation() != null) {
       return reads().violation();
     }
+    if (isEasierWithSessions(level) && check(level.withSessions(), budget) == null) {
+      return null;
+    }
     return switch (level.base()) {
       case READ_COMMITTED -> knownCycle(level.precedence(), true);
       case MONOTONIC_ATOMIC_VIEW, READ_ATOMIC -> AtomicVisibility.check(reads(), level, budget);
       case CAUSAL -> CausalVisibility.check(reads(), level.precedence(), budget);
       default -> search(level, budget);
     };
+  }
+
+  /** Sessions shorten vector clocks, and guide a search that has no times. */
+  private boolean isEasierWithSessions(IsolationLevel level) {
+    return writes.table.size() >= MANY
+        && level.precedence() == Precedence.UNORDERED
+        && level.base().implies(Base.CAUSAL)
+        && (level.base() == Base.CAUSAL || !writes.table.timed());
   }
 
   private @Nullable Violation readUncommitted(Precedence precedence) {
@@ -93,12 +114,38 @@ final class Analysis {
     }
     TopologicalSort sort = new TopologicalSort(graph, versions.schedule());
     Violation found = sort.violation();
-    if (found == null) {
-      VersionSearch search = new VersionSearch(chains(), graph, sort.order(), level.base());
-      found = search.run(budget);
-      solvedPairs += search.variableCount();
+    if (found != null) {
+      return found;
+    }
+    int[] order =
+        writes.table.timed() ? sort.order() : TimeEstimate.refine(graph, versions, sort.order());
+    VersionSearch search = new VersionSearch(chains(), graph, order, level.base());
+    found = search.run(budget);
+    solvedPairs += search.variableCount();
+    if (found == null && verify && level.base().implies(Base.SNAPSHOT_ISOLATION)) {
+      replay(graph, order, level);
     }
     return found;
+  }
+
+  private void replay(DependencyGraph graph, int[] order, IsolationLevel level) {
+    SnapshotReplay replay = new SnapshotReplay(writes.table, level.precedence());
+    for (int node : order) {
+      int t = graph.transaction(node);
+      if (t != NONE && writes.committed(t)) {
+        if (node == graph.begin(t)) {
+          replay.begin(t);
+        }
+        if (node == t) {
+          replay.commit(t);
+        }
+      }
+    }
+    String problem = replay.problem();
+    if (problem != null) {
+      throw new IllegalStateException(
+          "the order that was found for %s does not hold: %s".formatted(level, problem));
+    }
   }
 
   /** How many pairs of writes the solver has ordered, over all levels so far. */

@@ -8,6 +8,7 @@ import dev.faultline.checker.HistoryMutation;
 import dev.faultline.checker.Property;
 import dev.faultline.checker.Verdict;
 import dev.faultline.checker.Witness;
+import dev.faultline.checker.isolation.IsolationLevel.Base;
 import dev.faultline.checker.isolation.IsolationLevel.Precedence;
 import dev.faultline.checker.isolation.Transaction.Access;
 import dev.faultline.history.History;
@@ -15,6 +16,7 @@ import dev.faultline.history.TransactionTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether transactions over registers and lists have an isolation level: whether the
@@ -32,11 +34,13 @@ public final class IsolationChecker implements Checker {
   private final IsolationLevel level;
   private final boolean ignoreUnwritten;
   private final boolean witness;
+  private final boolean verify;
 
-  IsolationChecker(IsolationLevel level, boolean ignoreUnwritten, boolean witness) {
+  IsolationChecker(IsolationLevel level, boolean ignoreUnwritten, boolean witness, boolean verify) {
     this.level = level;
     this.ignoreUnwritten = ignoreUnwritten;
     this.witness = witness;
+    this.verify = verify;
   }
 
   @Override
@@ -57,7 +61,7 @@ public final class IsolationChecker implements Checker {
   /**
    * Checks the level, and others besides. The witness is then that of the weakest broken level.
    *
-   * @param others some of {@link IsolationLevel#ALL}, in that order
+   * @param others none; or some of {@link IsolationLevel#ALL} in that order, the level among them
    */
   public IsolationResult survey(History history, List<IsolationLevel> others, Budget budget) {
     try {
@@ -104,7 +108,8 @@ public final class IsolationChecker implements Checker {
           new Analysis(
               isAmbiguous() || (ignoreUnwritten && recorded.garbage() != null)
                   ? new Writes(Projection.reading(recorded, t -> t != NONE || !ignoreUnwritten))
-                  : recorded);
+                  : recorded,
+              verify);
       judged = canJudge(level) ? level : new IsolationLevel(level.base(), Precedence.SESSION);
     }
 
@@ -117,39 +122,52 @@ public final class IsolationChecker implements Checker {
     }
 
     IsolationResult result(List<IsolationLevel> others) {
-      Violation violation = null;
-      Verdict.Unknown undecided = null;
+      Violation violation;
       try {
-        violation = analysis.check(judged, others.isEmpty() ? budget : budget.rest(0.6));
+        violation = analysis.check(judged, budget.rest(0.8));
       } catch (Budget.Spent spent) {
-        undecided =
-            new Verdict.Unknown(
-                "the %s ended before %s was decided".formatted(spent.what(), level),
-                "raise --budget, or append to lists, whose reads show the order of writes");
+        // A stronger level may be easier to prove, and a weaker one easier to refute.
+        return surveyed(survey(others.isEmpty() ? IsolationLevel.ALL : others));
       }
-      List<String> inference = witness ? Inference.of(analysis, judged, recorded) : List.of();
-      Verdict verdict = undecided;
-      Survey survey = new Survey(analysis, others.stream().filter(this::canJudge).toList());
+      if (others.isEmpty()) {
+        List<String> inference = inference();
+        return IsolationResult.of(
+            violation == null ? unbroken(inference) : explain(judged, violation), inference);
+      }
+      Survey survey = survey(others);
+      survey.add(judged, violation);
+      return surveyed(survey);
+    }
+
+    private Survey survey(List<IsolationLevel> levels) {
+      return new Survey(analysis, levels.stream().filter(this::canJudge).toList());
+    }
+
+    private List<String> inference() {
+      return witness ? Inference.of(analysis, judged, recorded) : List.of();
+    }
+
+    private IsolationResult surveyed(Survey survey) {
+      List<String> inference = inference();
+      survey.complete(budget.rest(0.7));
+      Verdict verdict =
+          survey.holding().contains(judged)
+              ? unbroken(inference)
+              : new Verdict.Unknown(
+                  "the budget of %,d s ended before %s was decided"
+                      .formatted(Math.ceilDiv(budget.time().toMillis(), 1000), level),
+                  "raise --budget, or append to lists, whose reads show the order of writes");
       Map<IsolationLevel, String> anomalies = new LinkedHashMap<>();
-      if (!others.isEmpty()) {
-        if (undecided == null) {
-          survey.add(judged, violation);
+      for (Map.Entry<IsolationLevel, Violation> broken : survey.weakestBroken().entrySet()) {
+        Verdict explained = explain(broken.getKey(), broken.getValue());
+        if (explained instanceof Verdict.Invalid invalid) {
+          anomalies.put(broken.getKey(), invalid.clause());
         }
-        survey.complete(budget.rest(0.7));
-        verdict = survey.holding().contains(judged) ? null : verdict;
-        for (Map.Entry<IsolationLevel, Violation> broken : survey.weakestBroken().entrySet()) {
-          if (explain(broken.getKey(), broken.getValue()) instanceof Verdict.Invalid invalid) {
-            anomalies.put(broken.getKey(), invalid.clause());
-            if (judged.implies(broken.getKey()) && !(verdict instanceof Verdict.Invalid)) {
-              verdict = invalid;
-            }
-          }
+        if (judged.implies(broken.getKey()) && !(verdict instanceof Verdict.Invalid)) {
+          verdict = explained;
         }
       }
-      if (verdict == null) {
-        verdict = violation == null ? unbroken(inference) : explain(judged, violation);
-      }
-      return isAmbiguous() || others.isEmpty()
+      return isAmbiguous()
           ? IsolationResult.of(verdict, inference)
           : new IsolationResult(
               verdict, survey.holding(), survey.strongest(), anomalies, survey.open(), inference);
@@ -178,7 +196,13 @@ public final class IsolationChecker implements Checker {
                 .formatted(level),
             "record invocations, or ask for --isolation " + judged);
       }
-      return new Verdict.Valid(examined(), Map.of("level", level.id(), "inference", inference));
+      Map<String, @Nullable Object> evidence = new LinkedHashMap<>();
+      evidence.put("level", level.id());
+      evidence.put("inference", inference);
+      if (verify && level.base().implies(Base.SNAPSHOT_ISOLATION)) {
+        evidence.put("verified", true);
+      }
+      return new Verdict.Valid(examined(), evidence);
     }
 
     /** The transactions that are ok; none if nothing was read, or nothing was written. */

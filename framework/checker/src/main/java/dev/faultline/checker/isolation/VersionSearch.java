@@ -25,6 +25,10 @@ final class VersionSearch implements Solver.Theory {
   private final Base base;
   private final int[] nodes;
   private final DynamicOrder order;
+
+  /** By node: its position in the first order, which wrong decisions have not disturbed. */
+  private final int[] estimates;
+
   private final Solver solver = new Solver(this);
   private final Map<Long, Integer> variables = new HashMap<>();
 
@@ -46,6 +50,8 @@ final class VersionSearch implements Solver.Theory {
     this.base = base;
     versions = chains.reads.versions;
     order = new DynamicOrder(graph, nodes, this::rewind);
+    estimates = new int[nodes.length];
+    Arrays.setAll(estimates, order::position);
     current = new int[versions.table.keyCount()];
     Arrays.setAll(current, key -> key);
     previous = IntList.none(versions.count());
@@ -79,7 +85,9 @@ final class VersionSearch implements Solver.Theory {
     return variables.size();
   }
 
-  /** The literal that has to be true, and is not, if a transaction is to commit now. */
+  /**
+   * The likelier order of two chains that overlap if a transaction commits now, or {@code NONE}.
+   */
   private int unmet(int t) {
     for (int chain = versions.start(t); chain < versions.end(t); chain++) {
       int key = versions.key(chain);
@@ -91,11 +99,25 @@ final class VersionSearch implements Solver.Theory {
           met = order.position(sources.get(i)) < replayed;
         }
         if (!met) {
-          return literal(current[key], chain);
+          int literal = literal(current[key], chain);
+          return overlap(current[key], chain) > overlap(chain, current[key])
+              ? literal ^ 1
+              : literal;
         }
       }
     }
     return NONE;
+  }
+
+  /** How far transactions have to move if one chain is to come before another. */
+  private int overlap(int first, int second) {
+    int last = chains.last(first);
+    int end = estimates[versions.writer(last)];
+    collectReaders(last);
+    for (int i = 0; i < sources.size(); i++) {
+      end = Math.max(end, estimates[sources.get(i)]);
+    }
+    return end - estimates[versions.writer(second)];
   }
 
   /** Those that have to begin before a version is overwritten. */

@@ -1,0 +1,65 @@
+package dev.faultline.checker.isolation;
+
+import static dev.faultline.history.TransactionTable.NONE;
+
+import java.util.Arrays;
+
+/**
+ * Estimates when the transactions of a history without times ran. No verdict depends on it, but the
+ * nearer the first order is to the true one, the less has to be searched.
+ */
+final class TimeEstimate {
+  private static final int ROUNDS = 10;
+  private static final int FRACTION_BITS = 20;
+
+  private TimeEstimate() {}
+
+  /** Moves each node of a topological order to the middle between its neighbours, repeatedly. */
+  static int[] refine(DependencyGraph graph, Versions versions, int[] order) {
+    long[] times = bySessions(graph, versions.schedule(), order);
+    long[] before = new long[order.length];
+    for (int round = 0; round < ROUNDS; round++) {
+      Arrays.fill(before, (long) versions.table.size() << FRACTION_BITS);
+      for (int i = order.length - 1; i >= 0; i--) {
+        int node = order[i];
+        times[node] = (latestPredecessor(graph, node, times) + before[node]) / 2;
+        boundPredecessors(graph, node, times[node], before);
+      }
+    }
+    int[] transactions = IntList.sortedBy(Arrays.copyOf(times, versions.table.size()));
+    return new TopologicalSort(graph, transactions).order();
+  }
+
+  /** The mean of two ways to make a schedule fit the graph: by delaying and by advancing. */
+  private static long[] bySessions(DependencyGraph graph, int[] schedule, int[] order) {
+    long[] delayed = new long[order.length];
+    long[] advanced = new long[order.length];
+    Arrays.fill(advanced, (long) schedule.length << FRACTION_BITS);
+    for (int place = 0; place < schedule.length; place++) {
+      delayed[graph.begin(schedule[place])] = (long) place << FRACTION_BITS;
+      advanced[schedule[place]] = (long) place << FRACTION_BITS;
+    }
+    for (int node : order) {
+      delayed[node] = Math.max(delayed[node], latestPredecessor(graph, node, delayed));
+    }
+    for (int i = order.length - 1; i >= 0; i--) {
+      boundPredecessors(graph, order[i], advanced[order[i]], advanced);
+    }
+    Arrays.setAll(delayed, node -> (delayed[node] + advanced[node]) / 2);
+    return delayed;
+  }
+
+  private static long latestPredecessor(DependencyGraph graph, int node, long[] times) {
+    long latest = 0;
+    for (int edge = graph.first(node); edge != NONE; edge = graph.next(edge)) {
+      latest = Math.max(latest, times[graph.source(edge)]);
+    }
+    return latest;
+  }
+
+  private static void boundPredecessors(DependencyGraph graph, int node, long time, long[] bounds) {
+    for (int edge = graph.first(node); edge != NONE; edge = graph.next(edge)) {
+      bounds[graph.source(edge)] = Math.min(bounds[graph.source(edge)], time);
+    }
+  }
+}
