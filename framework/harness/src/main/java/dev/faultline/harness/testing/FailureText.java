@@ -85,6 +85,7 @@ public final class FailureText {
       if (finding.fails() && finding.verdict() instanceof Verdict.Invalid invalid) {
         lines.add("  " + invalid.witness().sentence());
         invalid.witness().steps().forEach(step -> lines.add(step(step)));
+        lines.addAll(invalid.witness().dependencyLines(80, 30));
       }
     }
     return lines;
