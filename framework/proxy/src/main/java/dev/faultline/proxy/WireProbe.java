@@ -12,6 +12,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -42,6 +43,8 @@ public final class WireProbe {
   private static final Duration SURELY_COUNTED = Duration.ofMillis(600);
 
   private static final int SETTLED_MILLIS = 40;
+
+  private static final String POSTGRES_PORT = ":5432";
 
   private final List<Wire> wires;
   private final ToxiproxyControl control;
@@ -186,7 +189,8 @@ public final class WireProbe {
   }
 
   private static Exchange exchange(Wire wire, int bytes, Duration within) {
-    byte[] request = request(bytes);
+    byte[] request =
+        wire.upstream().endsWith(POSTGRES_PORT) ? startupPacket(bytes) : request(bytes);
     long start = System.nanoTime();
     int sent = 0;
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
@@ -224,6 +228,16 @@ public final class WireProbe {
     String tail = " HTTP/1.0\r\n\r\n";
     int padding = Math.max(1, bytes - head.length() - tail.length());
     return (head + "x".repeat(padding) + tail).getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /**
+   * A request of this size for PostgreSQL, which answers nothing to HTTP: a startup packet of
+   * protocol version 0. The server reads all of it, up to 10,000 bytes, and answers that it has no
+   * such version.
+   */
+  private static byte[] startupPacket(int bytes) {
+    int size = Math.max(LEAST, bytes);
+    return ByteBuffer.allocate(size).putInt(size).array();
   }
 
   private static InetSocketAddress address(Wire wire) {
