@@ -49,6 +49,17 @@ public interface Target {
     return List.of();
   }
 
+  /**
+   * Defaults of options that depend on the variant or on other options, such as the isolation level
+   * that a database is judged by. They replace the declared defaults, never a value that was asked
+   * for. Options that the run does not have are ignored.
+   *
+   * @param options all options of target and workload, as asked for or with their declared defaults
+   */
+  default Map<String, String> defaults(String variant, Map<String, String> options) {
+    return Map.of();
+  }
+
   /** What the correct variant promises; the others are held to the same. */
   List<Claim> claims();
 
@@ -159,6 +170,14 @@ public interface Target {
   /** As {@link #liveness(Setup)}, where that depends on what the clients use. */
   default @Nullable Liveness liveness(String clientInterface, Setup setup) {
     return liveness(setup);
+  }
+
+  /**
+   * Whether seeded plans cut and disturb the links of clients too, as for a user's own service.
+   * Such plans have no faults of clocks.
+   */
+  default boolean disturbsClients() {
+    return false;
   }
 
   /** Whether nodes of a role keep something on their disk: faults of disks hit only those. */

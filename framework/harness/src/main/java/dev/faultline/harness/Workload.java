@@ -32,6 +32,15 @@ public interface Workload {
   Generator finalGenerator(Plan plan);
 
   /**
+   * As {@link #finalGenerator(Plan)}, for a workload that moves on to new keys as it goes.
+   *
+   * @param invoked how many operations were invoked before the final reads
+   */
+  default Generator finalGenerator(Plan plan, long invoked) {
+    return finalGenerator(plan);
+  }
+
+  /**
    * What the clients do to see whether there is progress after a heal; it goes on until they have
    * seen it. Null if this workload has nothing for that.
    */
@@ -41,6 +50,15 @@ public interface Workload {
 
   /** What judges the history; the first is judged and told first. */
   List<CheckerSpec> checkers(Plan plan);
+
+  /**
+   * The properties that count, as with {@code --expect}, because an option asks for them.
+   *
+   * @param asked the options that were set, without defaults
+   */
+  default List<String> expects(Map<String, String> asked) {
+    return List.of();
+  }
 
   /**
    * What a run must have exercised; the functions that only read are named here. Roles of nodes and

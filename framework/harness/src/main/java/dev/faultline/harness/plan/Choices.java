@@ -5,6 +5,7 @@ import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.Target;
 import dev.faultline.harness.Workload;
 import dev.faultline.spec.Nearest;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,7 +35,8 @@ final class Choices {
     String wanted = target.interfaces().get(0);
     return Catalog.workloads().stream()
         .filter(w -> w.clientInterface().id().equals(wanted))
-        .findFirst()
+        // Of several with one interface, the one that it is named after.
+        .min(Comparator.comparing(w -> !w.id().equals(wanted)))
         .orElseThrow(() ->
             new EnvironmentException(
                 "no workload speaks '%s', which %s offers; %s"
@@ -66,7 +68,8 @@ final class Choices {
   }
 
   /** Workload's and target's options; a target's default wins, since it knows what it bears. */
-  static Map<String, String> options(Target target, Workload workload, Map<String, String> asked) {
+  static Map<String, String> options(
+      Target target, String variant, Workload workload, Map<String, String> asked) {
     Map<String, Target.Option> known = new LinkedHashMap<>();
     workload.options().forEach(o -> known.put(o.name(), o));
     target.options().forEach(o -> known.put(o.name(), o));
@@ -94,6 +97,13 @@ final class Choices {
       }
       options.put(name, value);
     });
+    target
+        .defaults(variant, Map.copyOf(options))
+        .forEach((name, value) -> {
+          if (!asked.containsKey(name)) {
+            options.replace(name, value);
+          }
+        });
     return options;
   }
 }

@@ -39,14 +39,18 @@ public final class FaultChoice {
         resolved.plan());
   }
 
-  /** Whether its nodes are programs that nobody wrote for us; their plans disturb clients. */
-  static boolean isForeign(Deployment deployment) {
-    return deployment.nodes().stream()
-        .allMatch(n ->
-            n.launch() instanceof Program
-                || n.launch() instanceof Endpoint
-                || n.launch() instanceof Deployment.Container
-                || n.launch() instanceof Image image && image.foreign());
+  /**
+   * Whether plans disturb clients: if the target says so, or its nodes are programs that nobody
+   * wrote for us.
+   */
+  static boolean disturbsClients(Target target, Deployment deployment) {
+    return target.disturbsClients()
+        || deployment.nodes().stream()
+            .allMatch(n ->
+                n.launch() instanceof Program
+                    || n.launch() instanceof Endpoint
+                    || n.launch() instanceof Deployment.Container
+                    || n.launch() instanceof Image image && image.foreign());
   }
 
   /** The kinds asked for, or all that are claimed, for a spec that was planned before. */
@@ -76,8 +80,11 @@ public final class FaultChoice {
   public static List<String> kinds(
       @Nullable List<String> asked, Environment environment, Deployment deployment, Target target) {
     Set<String> capabilities = new TreeSet<>(environment.capabilities(deployment));
-    if (deployment.nodes().size() == 1 && !isForeign(deployment)) {
+    if (deployment.nodes().size() == 1 && !disturbsClients(target, deployment)) {
       capabilities.removeIf(kind -> kind.equals("partition") || kind.startsWith("link."));
+    }
+    if (target.disturbsClients()) {
+      capabilities.removeIf(kind -> kind.startsWith("clock."));
     }
     if (deployment.nodes().stream().anyMatch(n -> n.launch() instanceof Image)
         && (asked == null || !asked.contains(CRASH))) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Fills in every default of a request and checks it. */
@@ -63,7 +64,8 @@ public final class Planner {
     }
     long seed =
         request.seed() == null ? ThreadLocalRandom.current().nextLong(1_000_000) : request.seed();
-    Map<String, String> options = Choices.options(target, workload, request.options());
+    Map<String, String> options =
+        Choices.options(target, variant.name(), workload, request.options());
     Setup asFarAsKnown = setup(variant, environment, options, request, time, seed);
     Deployment unused = deployment(target, asFarAsKnown);
     Target.Showing showing =
@@ -90,7 +92,7 @@ public final class Planner {
       List<String> kinds =
           FaultChoice.chosen(request.faults(), environment, deployment, target, seed);
       asked =
-          FaultChoice.isForeign(deployment) && !kinds.isEmpty()
+          FaultChoice.disturbsClients(target, deployment) && !kinds.isEmpty()
               ? new ClientFaultMix(
                       kinds, deployment, workload.clients(plan), plan.timing().detection(), seed)
                   .plan(time)
@@ -172,7 +174,7 @@ public final class Planner {
         target,
         workload,
         Choices.environment(target, spec.environment()),
-        Choices.options(target, workload, spec.options()));
+        Choices.options(target, spec.variant(), workload, spec.options()));
   }
 
   /** A target that a test describes is known only there. */
@@ -313,7 +315,9 @@ public final class Planner {
                     String.join(", ", known)));
       }
     }
-    return List.copyOf(request.expects());
+    return Stream.concat(request.expects().stream(), workload.expects(request.options()).stream())
+        .distinct()
+        .toList();
   }
 
   private static Map<String, String> versions(Target target) {

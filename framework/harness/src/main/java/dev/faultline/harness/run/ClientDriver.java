@@ -43,6 +43,7 @@ final class ClientDriver {
   private @Nullable List<Generator.Free> free;
 
   private int open;
+  private long invocations;
   private @Nullable Generator generator;
   private @Nullable Runnable onDone;
   private Scheduler.@Nullable Task wake;
@@ -96,6 +97,11 @@ final class ClientDriver {
   void stop() {
     generator = null;
     pump();
+  }
+
+  /** How many operations were invoked so far. */
+  long invocations() {
+    return invocations;
   }
 
   /** Counts from the call on. */
@@ -206,6 +212,7 @@ final class ClientDriver {
     }
     free(caller, false);
     open++;
+    invocations++;
     Open op = new Open(caller, ask);
     recorder.invoke(op.who, ask.value(), ask.intended());
     Client.Invocation invocation =

@@ -243,7 +243,9 @@ final class RunPhases implements Environment.NodeEvents {
             .thenRun(() -> {
               phase("final");
               long from = wanted == null ? healing : scheduler.now();
-              readAll(drive, lost, from + plan.timing().recovery().toNanos(), finished);
+              Generator reads =
+                  Substitutes.of(asked.finalGenerator(plan, drive.invocations()), clients, lost);
+              readAll(drive, reads, from + plan.timing().recovery().toNanos(), finished);
             });
   }
 
@@ -285,8 +287,7 @@ final class RunPhases implements Environment.NodeEvents {
   }
 
   private void readAll(
-      ClientDriver drive, Set<String> lost, long bound, CompletableFuture<Void> finished) {
-    Generator reads = Substitutes.of(asked.finalGenerator(plan), clients, lost);
+      ClientDriver drive, Generator reads, long bound, CompletableFuture<Void> finished) {
     ClientDriver.Tally tally = drive.tally();
     drive.run(
         reads,
@@ -300,7 +301,7 @@ final class RunPhases implements Environment.NodeEvents {
             finished.complete(null);
           } else {
             Scheduler.Task unused =
-                scheduler.after(BETWEEN_READS, () -> readAll(drive, lost, bound, finished));
+                scheduler.after(BETWEEN_READS, () -> readAll(drive, reads, bound, finished));
           }
         });
   }
