@@ -19,6 +19,11 @@ public abstract class ObjectWorkload implements Workload {
     return RATE;
   }
 
+  /** Clients of each node, unless another number is asked for. */
+  protected int clientsPerNode(Plan plan) {
+    return CLIENTS_PER_NODE;
+  }
+
   /** Makes one operation after another; the pace is added. */
   protected abstract Generators.Maker operations(Plan plan);
 
@@ -31,7 +36,7 @@ public abstract class ObjectWorkload implements Workload {
 
   @Override
   public final List<ClientSpec> clients(Plan plan) {
-    return WorkloadSupport.clients(plan, CLIENTS_PER_NODE, "worker");
+    return WorkloadSupport.clients(plan, clientsPerNode(plan), "worker");
   }
 
   @Override

@@ -58,6 +58,16 @@ final class PageTest {
 
       `settle` is for targets whose reads are authoritative only some time after all faults have ended: the final
       reads wait this long.
+
+      ## Transactions
+
+      `txn-list-append` has a client interface of its own. A target that offers `txn-rw-register` also runs
+      `long-fork` and `write-skew`. A client carries out the micro-operations of a `txn` in their order, in one
+      transaction. No value is written twice to a key. At the end, the latest 4,000 keys are read at every node.
+
+      `-o level=LEVEL` names the [isolation level](isolation.md) to judge by. A violation of a level that was named
+      makes the run `INVALID`, also if the target claims less. Most anomalies need transactions that overlap: for a
+      fast system, raise `--rate` or use `--load closed`.
       """;
 
   private static String page() {

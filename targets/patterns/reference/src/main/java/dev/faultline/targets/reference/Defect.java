@@ -139,7 +139,11 @@ enum Defect {
     this.workload = workload;
   }
 
+  /** The defect of a variant, outside of transactions. */
   static Defect of(String variant) {
+    if (TransactionDefect.of(variant) != null) {
+      return NONE;
+    }
     return Arrays.stream(values())
         .filter(d -> d.variant.equals(variant))
         .findFirst()

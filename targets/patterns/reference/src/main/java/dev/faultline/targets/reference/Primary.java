@@ -3,6 +3,7 @@ package dev.faultline.targets.reference;
 import dev.faultline.json.JsonView;
 import dev.faultline.node.Env;
 import dev.faultline.node.Journal;
+import dev.faultline.workloads.txn.TransactionWorkload;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,6 +21,9 @@ final class Primary {
   private final Journal journal;
   private final Map<String, Kind> kinds = new TreeMap<>();
   private final Map<String, Last> lasts = new TreeMap<>();
+
+  /** Opened by the first transaction, since it has a journal of its own. */
+  private @Nullable TransactionStore transactions;
 
   /** The last change that a client asked for, and what came of it. */
   private record Last(long id, Answer answer) {}
@@ -57,6 +61,14 @@ final class Primary {
 
   /** Carries a call out and answers, later; never if it was overtaken, or the disk fails. */
   void serve(Call call, Consumer<Answer> then) {
+    if (call.f().equals(TransactionWorkload.TXN)) {
+      if (transactions == null) {
+        transactions =
+            new TransactionStore(env, TransactionDefect.of(env.config().option("variant")));
+      }
+      transactions.serve(call, then);
+      return;
+    }
     Kind kind = kinds.get(call.on());
     if (kind == null) {
       then.accept(Answer.no("no interface '" + call.on() + "'"));

@@ -21,6 +21,7 @@ record ReferenceClient(String on) implements Client.Codec {
       case "watch" -> Set.of("compacted");
       case "append" -> Set.of("version ");
       case "enqueue" -> Set.of("nothing to enqueue");
+      case "txn" -> Set.of(TransactionStore.CONFLICT);
       default -> Set.of();
     };
   }

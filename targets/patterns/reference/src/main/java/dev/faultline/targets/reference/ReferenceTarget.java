@@ -5,6 +5,7 @@ import dev.faultline.harness.Deployment;
 import dev.faultline.harness.PatternTarget;
 import dev.faultline.harness.Setup;
 import dev.faultline.spec.Claim;
+import dev.faultline.workloads.txn.TransactionWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Every standard workload's interface, by one primary; it promises all of them everything. */
@@ -40,6 +42,8 @@ public final class ReferenceTarget implements PatternTarget {
     FUNCTIONS.put("events", List.of("append", "query"));
     FUNCTIONS.put("channel", List.of("send"));
     FUNCTIONS.put("batch", List.of("batch", "read"));
+    FUNCTIONS.put(TransactionWorkload.LISTS, List.of(TransactionWorkload.TXN));
+    FUNCTIONS.put(TransactionWorkload.REGISTERS, List.of(TransactionWorkload.TXN));
   }
 
   @Override
@@ -59,7 +63,19 @@ public final class ReferenceTarget implements PatternTarget {
 
   @Override
   public List<Variant> variants() {
-    return Arrays.stream(Defect.values()).map(ReferenceTarget::variant).toList();
+    return Stream.concat(
+            Arrays.stream(Defect.values()).map(ReferenceTarget::variant),
+            Arrays.stream(TransactionDefect.values()).map(ReferenceTarget::variant))
+        .toList();
+  }
+
+  private static Variant variant(TransactionDefect defect) {
+    return new Variant(
+        defect.variant(),
+        defect.summary(),
+        List.of(Breach.of(TransactionWorkload.PROPERTY, "none", "all")),
+        false,
+        defect.workload());
   }
 
   private static Variant variant(Defect defect) {
@@ -124,6 +140,14 @@ public final class ReferenceTarget implements PatternTarget {
             "resigns", "100", List.of(), "share of operations that give leadership up, per mille"));
   }
 
+  @Override
+  public Map<String, String> defaults(String variant, Map<String, String> options) {
+    TransactionDefect defect = TransactionDefect.of(variant);
+    return defect == null
+        ? Map.of(TransactionWorkload.LEVEL, "strict-serializable")
+        : defect.options();
+  }
+
   /** All that it bears; what was synced stays, and a flipped byte in it nobody finds. */
   @Override
   public List<Claim> claims() {
@@ -174,7 +198,8 @@ public final class ReferenceTarget implements PatternTarget {
             "channel.no-delay",
             "channel.own-answer",
             "batch.own-results",
-            "batch.order")) {
+            "batch.order",
+            TransactionWorkload.PROPERTY)) {
       claims.add(Claim.of(property, "ReferenceNode: everything takes effect at one node", all));
     }
     claims.add(Claim.of(PROGRESS, "ReferenceNode: the primary answers all that reach it", all));
@@ -208,7 +233,9 @@ public final class ReferenceTarget implements PatternTarget {
 
   @Override
   public @Nullable Showing showing(Setup setup) {
-    return DefectFaults.of(Defect.of(setup.variant()));
+    return TransactionDefect.of(setup.variant()) != null
+        ? Showing.without(Duration.ofSeconds(10))
+        : DefectFaults.of(Defect.of(setup.variant()));
   }
 
   @Override

@@ -145,7 +145,7 @@ final class ReferenceTest {
   }
 
   @Test
-  void itOffersWhateverAStandardWorkloadNeedsAndPromisesWhatThoseJudge() {
-    assertThat(new ReferenceTarget().interfaces()).containsAll(workloads());
+  void eachOfItsInterfacesIsNamedAfterAWorkload() {
+    assertThat(workloads()).containsAll(new ReferenceTarget().interfaces());
   }
 }

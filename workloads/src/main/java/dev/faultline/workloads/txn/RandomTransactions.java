@@ -1,0 +1,64 @@
+package dev.faultline.workloads.txn;
+
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target.Option;
+import dev.faultline.workloads.WorkloadSupport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Random reads and changes in a window of keys. The window moves on by one key at fixed intervals,
+ * so lists stay short however long a run lasts.
+ *
+ * @param change the micro-operation that changes a key
+ * @param keys the width of the window
+ * @param interval transactions between two moves of the window
+ * @param length most micro-operations in a transaction
+ * @param writes share of the micro-operations that change a key, percent
+ */
+record RandomTransactions(String change, int keys, int interval, int length, int writes)
+    implements TransactionWorkload.Source {
+  static final List<Option> OPTIONS =
+      List.of(
+          new Option("keys", "6", List.of(), "keys in use at a time"),
+          new Option(
+              "retire-every",
+              "12",
+              List.of(),
+              "transactions after which a new key replaces the oldest"),
+          new Option("length", "4", List.of(), "most micro-operations in a transaction"),
+          new Option(
+              "writes", "50", List.of(), "share of micro-operations that change a key, percent"));
+
+  static RandomTransactions of(String change, Setup setup) {
+    return new RandomTransactions(
+        change,
+        WorkloadSupport.number(setup, "keys", 1, 1_000),
+        WorkloadSupport.number(setup, "retire-every", 1, 1_000),
+        WorkloadSupport.number(setup, "length", 1, 100),
+        WorkloadSupport.number(setup, "writes", 0, 100));
+  }
+
+  @Override
+  public List<MicroOperation> transaction(long n, RandomGenerator random) {
+    List<MicroOperation> steps = new ArrayList<>();
+    int size = 1 + random.nextInt(length);
+    for (int i = 1; i <= size; i++) {
+      long number = n / interval + random.nextInt(keys);
+      String key = TransactionWorkload.key(number);
+      // Counted from when the key came into the window, values are small and unique for it.
+      long age = n - Math.max(0, number - keys + 1) * interval;
+      steps.add(
+          random.nextInt(100) < writes
+              ? new MicroOperation(change, key, age * length + i)
+              : MicroOperation.read(key));
+    }
+    return steps;
+  }
+
+  @Override
+  public long keysUpTo(long n) {
+    return n / interval + keys;
+  }
+}

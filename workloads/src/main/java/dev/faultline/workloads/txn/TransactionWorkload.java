@@ -1,0 +1,178 @@
+package dev.faultline.workloads.txn;
+
+import dev.faultline.checker.isolation.IsolationLevel;
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target.Option;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.history.Outcome;
+import dev.faultline.json.JsonException;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.workloads.ObjectWorkload;
+import dev.faultline.workloads.WorkloadSupport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+
+/**
+ * Clients run transactions over the keys {@code x1}, {@code x2}, …, and the history is judged by an
+ * isolation level. No value is written twice to a key, so a read tells which transaction it has
+ * observed. At the end the keys are read at every node.
+ */
+public abstract class TransactionWorkload extends ObjectWorkload {
+  /** The client interface whose keys are lists. */
+  public static final String LISTS = "txn-list-append";
+
+  /** The client interface whose keys are registers. */
+  public static final String REGISTERS = "txn-rw-register";
+
+  /** The only function of both interfaces. */
+  public static final String TXN = "txn";
+
+  /** The property that is judged. */
+  public static final String PROPERTY = "isolation";
+
+  /** The option that names the level to judge by. */
+  public static final String LEVEL = "level";
+
+  private static final double RATE = 200;
+
+  /** Some anomalies need four transactions at a time, also on a single server. */
+  private static final int FEWEST_CLIENTS = 6;
+
+  /** Only the latest keys are read at the end, which bounds the time for that. */
+  private static final int FINAL_KEYS = 4_000;
+
+  private static final int KEYS_PER_FINAL_READ = 8;
+
+  /** The transactions of a run. */
+  interface Source {
+    /** Transaction number {@code n}, from 0. */
+    List<MicroOperation> transaction(long n, RandomGenerator random);
+
+    /** How many keys the transactions up to number {@code n} may use. */
+    long keysUpTo(long n);
+  }
+
+  TransactionWorkload() {}
+
+  abstract Source source(Setup setup);
+
+  /** The options that {@link #source} reads. */
+  abstract List<Option> sourceOptions();
+
+  /** The micro-operation that changes a key. */
+  String change() {
+    return MicroOperation.WRITE;
+  }
+
+  /** The name of the key with this number, from 0. */
+  static String key(long number) {
+    return "x" + (number + 1);
+  }
+
+  @Override
+  public final Interface clientInterface() {
+    boolean lists = change().equals(MicroOperation.APPEND);
+    return new Interface(
+        lists ? LISTS : REGISTERS,
+        List.of(
+            new Function(
+                TXN,
+                "a list of [\"r\", key, null] and [\"%s\", key, number]".formatted(change()),
+                "the same, each read with "
+                    + (lists ? "the list, empty or null at first" : "the value, null at first"),
+                "the transaction was aborted")));
+  }
+
+  @Override
+  public final List<Option> options() {
+    List<Option> options = new ArrayList<>();
+    options.add(
+        new Option(
+            LEVEL,
+            "serializable",
+            List.of(),
+            "the isolation level to judge by; a target may have another default"));
+    options.addAll(sourceOptions());
+    options.add(WorkloadSupport.load());
+    options.add(WorkloadSupport.settle());
+    return List.copyOf(options);
+  }
+
+  @Override
+  protected final double rate() {
+    return RATE;
+  }
+
+  @Override
+  protected final int clientsPerNode(Plan plan) {
+    return Math.max(super.clientsPerNode(plan), Math.ceilDiv(FEWEST_CLIENTS, plan.served().size()));
+  }
+
+  @Override
+  protected final Generators.Maker operations(Plan plan) {
+    Source source = source(plan.setup());
+    return (client, random, n) -> ask(client, source.transaction(n, random));
+  }
+
+  /** Each client has a key of its own, so that no conflict aborts its transaction. */
+  @Override
+  protected final List<Generators.Maker> progress(Plan plan, int client) {
+    String key = "progress" + (client + 1);
+    return List.of(
+        (free, random, n) -> ask(free, List.of(new MicroOperation(change(), key, n + 1))));
+  }
+
+  @Override
+  public final Generator finalGenerator(Plan plan) {
+    return finalGenerator(plan, 0);
+  }
+
+  /**
+   * A client stops at the first read that is not ok, since the harness then repeats all of them.
+   */
+  @Override
+  public final Generator finalGenerator(Plan plan, long invoked) {
+    long end = source(plan.setup()).keysUpTo(invoked);
+    long start = Math.max(0, end - FINAL_KEYS);
+    Generators.Maker read =
+        (client, random, n) ->
+            ask(
+                client,
+                LongStream.range(start + n * KEYS_PER_FINAL_READ, end)
+                    .limit(KEYS_PER_FINAL_READ)
+                    .mapToObj(k -> MicroOperation.read(key(k)))
+                    .toList());
+    Generator reads =
+        Generators.limit(
+            Math.ceilDiv(end - start, KEYS_PER_FINAL_READ), Generators.ops(id() + "/final", read));
+    return Generators.phases(
+        Generators.sleep(WorkloadSupport.duration(plan.setup(), "settle")),
+        Generators.eachClient(
+            WorkloadSupport.onePerNode(clients(plan)),
+            client -> Generators.until(done -> done.outcome() != Outcome.OK, reads)));
+  }
+
+  @Override
+  public final List<CheckerSpec> checkers(Plan plan) {
+    String level = plan.setup().option(LEVEL);
+    try {
+      return List.of(new CheckerSpec(PROPERTY, Map.of(LEVEL, IsolationLevel.of(level).id())));
+    } catch (JsonException e) {
+      throw new IllegalArgumentException("-o %s=%s: %s".formatted(LEVEL, level, e.getMessage()), e);
+    }
+  }
+
+  /** A level that is asked for counts, also if the target claims less. */
+  @Override
+  public final List<String> expects(Map<String, String> asked) {
+    return asked.containsKey(LEVEL) ? List.of(PROPERTY) : List.of();
+  }
+
+  private static Generator.Ask ask(Generator.Free client, List<MicroOperation> steps) {
+    return new Generator.Ask(client.client(), TXN, null, MicroOperation.toJson(steps));
+  }
+}
