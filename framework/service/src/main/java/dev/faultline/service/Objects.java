@@ -206,6 +206,16 @@ record Objects(
     return balances;
   }
 
+  static Objects listTransactions(Connector<? extends Transactions> connector) {
+    return of(
+        "txn-list-append", List.of("txn"), Map.of(), connector, new TransactionFunction(true));
+  }
+
+  static Objects registerTransactions(Connector<? extends Transactions> connector) {
+    return of(
+        "txn-rw-register", List.of("txn"), Map.of(), connector, new TransactionFunction(false));
+  }
+
   /** A workload that somebody wrote, with the clients for it. */
   static Objects own(Workload workload, Client client) {
     return new Objects(

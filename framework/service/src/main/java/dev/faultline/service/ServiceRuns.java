@@ -107,7 +107,7 @@ final class ServiceRuns {
     options.putAll(test.options);
     boolean planned = test.faults == null && asked.plan() != null;
     return Request.builder(target)
-        .workload(objects.workload() == null ? null : objects.workload().id())
+        .workload(objects.workload() == null ? test.workload : objects.workload().id())
         .environment(test.service.nodes().environment())
         .expects(List.of("all"))
         .faults(test.faults != null ? test.faults : asked.faults())

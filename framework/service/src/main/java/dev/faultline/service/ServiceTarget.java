@@ -8,6 +8,7 @@ import dev.faultline.harness.Setup;
 import dev.faultline.harness.Target;
 import dev.faultline.spec.Claim;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +103,10 @@ record ServiceTarget(
   /** Of objects that a read or a write of their own shows to be served. */
   @Override
   public List<Question> readiness(String clientInterface, Setup setup) {
+    if (objects.functions().contains("txn")) {
+      return List.of(
+          new Question("txn", null, List.of(Arrays.<@Nullable Object>asList("r", "ready", null))));
+    }
     // A read of what nobody wrote may fail for good, so a write will do.
     return List.of("register", "set", "counter", "queue").contains(clientInterface)
         ? objects.functions().reversed().stream().map(f -> new Question(f, "ready", 1L)).toList()

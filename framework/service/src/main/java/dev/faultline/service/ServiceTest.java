@@ -17,6 +17,7 @@ public final class ServiceTest {
   final Service service;
   int nodes;
   private @Nullable Objects objects;
+  @Nullable String workload;
   @Nullable List<String> faults;
   @Nullable Duration time;
   long seed = 1;
@@ -79,6 +80,28 @@ public final class ServiceTest {
   /** Tests its transactions, by money that is moved between accounts. */
   public ServiceTest accounts(Connector<? extends Accounts> connector) {
     return offering(Objects.accounts(connector));
+  }
+
+  /**
+   * Tests its transactions over lists; {@code isolation} is judged, at the {@link #option} {@code
+   * level}, by default {@code serializable}.
+   */
+  public ServiceTest listTransactions(Connector<? extends Transactions> connector) {
+    return offering(Objects.listTransactions(connector));
+  }
+
+  /** As {@link #listTransactions}, over registers. */
+  public ServiceTest registerTransactions(Connector<? extends Transactions> connector) {
+    return offering(Objects.registerTransactions(connector));
+  }
+
+  /**
+   * Chooses another standard workload for the same clients: {@code long-fork} or {@code write-skew}
+   * for {@link #registerTransactions}.
+   */
+  public ServiceTest workload(String id) {
+    workload = id;
+    return this;
   }
 
   /** Tests it with a workload of your own, and clients for the client interface of that. */

@@ -3,7 +3,10 @@ package dev.faultline.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +47,21 @@ final class ServiceObjectsTest {
     try (ObjectServer server = new ObjectServer(false)) {
       ServiceResult result = test(server, kind).faults("partition").time("4s").run();
       assertThat(result.assertHolds().assertHolds(kind.property).status()).isEqualTo("VALID");
+    }
+  }
+
+  @Test
+  void transactionsThatSeeNoWritesHaveWriteSkew() {
+    Transactions blind = steps -> Arrays.<@Nullable Long>asList(null, null);
+    try (ObjectServer server = new ObjectServer(false)) {
+      Faultline.service(server.service())
+          .registerTransactions(node -> blind)
+          .workload("write-skew")
+          .directory(dir)
+          .faults()
+          .time("1s")
+          .run()
+          .assertBreaks("isolation");
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.faultline.service.file;
 
+import dev.faultline.json.Json;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,4 +17,9 @@ interface Calls extends AutoCloseable {
 
   @Override
   void close();
+
+  /** An argument as a part of a request; a list is JSON. */
+  static String text(@Nullable Object argument) {
+    return argument instanceof List<?> ? Json.write(argument) : String.valueOf(argument);
+  }
 }

@@ -74,7 +74,7 @@ record HttpFunction(
     if (content != null) {
       boolean structure = content.isObject() || content.isList();
       body = structure ? content.json() : content.textOrEmpty();
-      if (structure || body.startsWith("{\"")) {
+      if (structure || body.startsWith("{\"") || body.equals("{txn}")) {
         headers.put(TYPE, "application/json");
       }
     }
@@ -130,13 +130,22 @@ record HttpFunction(
   /** Each object needs a name of its own, since a run uses several and every run new ones. */
   private void check(YamlView request) {
     String all = path + body + headers.values();
-    if (!all.contains("{key}")) {
+    String subject = "{" + function.subject().name() + "}";
+    if (function.subject().equals(Offer.STEPS)
+        && (path.contains(subject)
+            || !body.contains(subject)
+            || body.contains('"' + subject + '"'))) {
       throw request.error(
-          "nothing says which object is meant; put {key} into the path or the body, since each run"
-              + " uses several, all of them new");
+          "{txn} is a JSON list; send it in the body only, as in 'body: {\"steps\": {txn}}'");
+    }
+    if (!all.contains(subject)) {
+      throw request.error(
+          "nothing says which object is meant; put "
+              + subject
+              + " into the path or the body, since each run uses several, all of them new");
     }
     Map<String, Object> some = new LinkedHashMap<>();
-    some.put("key", "k");
+    some.put(function.subject().name(), "k");
     for (Offer.Argument argument : function.arguments()) {
       String place = "{" + argument.name() + "}";
       if (!all.contains(place)) {
@@ -179,7 +188,7 @@ record HttpFunction(
     return WORD.matcher(text)
         .replaceAll(word -> {
           Object value = arguments.get(word.group(1));
-          return Matcher.quoteReplacement(value == null ? word.group() : value.toString());
+          return Matcher.quoteReplacement(value == null ? word.group() : Calls.text(value));
         });
   }
 

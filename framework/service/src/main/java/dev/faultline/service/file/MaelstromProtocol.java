@@ -53,7 +53,7 @@ final class MaelstromProtocol implements ProcessCalls.Protocol {
         functions.stream().filter(f -> f.name().equals(function)).findFirst().orElseThrow();
     Map<String, @Nullable Object> body = new LinkedHashMap<>();
     body.put("type", function);
-    body.put("key", arguments.get("key"));
+    body.put(called.subject().member(), arguments.get(called.subject().name()));
     called.arguments().forEach(a -> body.put(a.member(), arguments.get(a.name())));
     try {
       JsonView answer = exchange(client, body);
@@ -68,7 +68,7 @@ final class MaelstromProtocol implements ProcessCalls.Protocol {
       return switch (called.answers()) {
         case NOTHING -> null;
         case MAYBE -> answer.find("offset") == null ? null : answer.get("offset").value();
-        case VALUE -> answer.get("value").value();
+        case VALUE -> answer.get(called.result()).value();
       };
     } catch (JsonException e) {
       throw new UnclearAnswerException(String.valueOf(e.getMessage()));

@@ -1,5 +1,6 @@
 package dev.faultline.service.file;
 
+import dev.faultline.service.Accounts;
 import dev.faultline.service.CasRegisters;
 import dev.faultline.service.Connector;
 import dev.faultline.service.Counters;
@@ -8,6 +9,7 @@ import dev.faultline.service.Queues;
 import dev.faultline.service.Registers;
 import dev.faultline.service.ServiceTest;
 import dev.faultline.service.Sets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +21,16 @@ import org.jspecify.annotations.Nullable;
  * @param functions what clients call
  */
 record Offer(String name, List<Function> functions, Use use) {
+  private static final Argument KEY = new Argument("key", "key");
   private static final Argument VALUE = new Argument("value", "value");
 
   private static final Function READ = new Function("read", List.of(), Answers.VALUE);
   private static final Function WRITE = new Function("write", List.of(VALUE), Answers.NOTHING);
+
+  /** The micro-operations of a transaction, as JSON. */
+  static final Argument STEPS = new Argument("txn", "txn");
+
+  private static final Function TXN = new Function("txn", STEPS, List.of(), Answers.VALUE, "txn");
 
   /** All, in the order in which people are told of them. */
   static final List<Offer> ALL =
@@ -65,10 +73,32 @@ record Offer(String name, List<Function> functions, Use use) {
               List.of(
                   new Function("append", List.of(VALUE), Answers.MAYBE),
                   new Function("read", List.of(new Argument("offset", "offset")), Answers.VALUE)),
-              (test, clients) -> test.logs(node -> new LogCalls(clients.connect(node)))));
+              (test, clients) -> test.logs(node -> new LogCalls(clients.connect(node)))),
+          new Offer(
+              "accounts",
+              List.of(
+                  new Function("open", List.of(new Argument("value", "balance")), Answers.NOTHING),
+                  new Function(
+                      "transfer",
+                      List.of(new Argument("to", "to"), new Argument("value", "amount")),
+                      Answers.NOTHING),
+                  new Function(
+                      "read", new Argument("keys", "keys"), List.of(), Answers.VALUE, "value")),
+              (test, clients) -> test.accounts(node -> new AccountCalls(clients.connect(node)))),
+          new Offer(
+              "list-transactions",
+              List.of(TXN),
+              (test, clients) ->
+                  test.listTransactions(node -> new TransactionCalls(clients.connect(node), true))),
+          new Offer(
+              "register-transactions",
+              List.of(TXN),
+              (test, clients) ->
+                  test.registerTransactions(
+                      node -> new TransactionCalls(clients.connect(node), false))));
 
   /**
-   * A number that a function sends.
+   * Something that a function sends.
    *
    * @param name the word for it in a file
    * @param member what Maelstrom's messages call it
@@ -83,8 +113,19 @@ record Offer(String name, List<Function> functions, Use use) {
     VALUE
   }
 
-  /** A function. */
-  record Function(String name, List<Argument> arguments, Answers answers) {}
+  /**
+   * A function.
+   *
+   * @param subject says which objects are meant; it is sent before the arguments
+   * @param result the member of Maelstrom's answer that has the value
+   */
+  record Function(
+      String name, Argument subject, List<Argument> arguments, Answers answers, String result) {
+    /** A function of one key. */
+    Function(String name, List<Argument> arguments, Answers answers) {
+      this(name, KEY, arguments, answers, "value");
+    }
+  }
 
   /** Gives a test its clients. */
   @FunctionalInterface
@@ -175,6 +216,35 @@ record Offer(String name, List<Function> functions, Use use) {
     @Override
     public @Nullable Long dequeue(String key) throws Exception {
       return Answer.number(ask("dequeue", key));
+    }
+  }
+
+  private record AccountCalls(Calls calls) implements Accounts, Caller {
+    @Override
+    public void open(String account, long balance) throws Exception {
+      tell("open", account, balance);
+    }
+
+    @Override
+    public boolean transfer(String from, String to, long amount) throws Exception {
+      Object unused = calls.call("transfer", Map.of("key", from, "to", to, "value", amount));
+      return true;
+    }
+
+    @Override
+    public Map<String, Long> read(List<String> accounts) throws Exception {
+      List<Long> found =
+          Answer.numbers(calls.call("read", Map.of("keys", String.join(",", accounts))));
+      if (found.size() != accounts.size()) {
+        throw new UnclearAnswerException(
+            "want a balance for each of the %d accounts, found %s"
+                .formatted(accounts.size(), Answer.quote(found)));
+      }
+      Map<String, Long> balances = new LinkedHashMap<>();
+      for (int i = 0; i < found.size(); i++) {
+        balances.put(accounts.get(i), found.get(i));
+      }
+      return balances;
     }
   }
 

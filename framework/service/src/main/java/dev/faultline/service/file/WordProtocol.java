@@ -21,7 +21,10 @@ record WordProtocol(List<Offer.Function> functions) implements ProcessCalls.Prot
     }
     Offer.Function called =
         functions.stream().filter(f -> f.name().equals(function)).findFirst().orElseThrow();
-    StringBuilder request = new StringBuilder(function).append(' ').append(arguments.get("key"));
+    StringBuilder request =
+        new StringBuilder(function)
+            .append(' ')
+            .append(Calls.text(arguments.get(called.subject().name())));
     called.arguments().forEach(a -> request.append(' ').append(arguments.get(a.name())));
     client.send(request.toString());
     String answer = client.receive().strip();
