@@ -44,6 +44,7 @@
     <module>targets/patterns/stream</module>
     <module>targets/systems/etcd</module>
     <module>targets/systems/memcached</module>
+    <module>targets/systems/postgres</module>
     <module>targets/systems/redis</module>
     <module>targets/systems/zookeeper</module>
     <module>reports</module>
@@ -82,6 +83,7 @@
     <logback.version>1.6.6</logback.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
+    <postgresql.version>42.7.14</postgresql.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -154,6 +156,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
       </dependency>
       <dependency>
         <groupId>redis.clients</groupId>

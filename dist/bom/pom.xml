@@ -140,6 +140,11 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>faultline-target-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>faultline-target-redis</artifactId>
         <version>${project.version}</version>
       </dependency>

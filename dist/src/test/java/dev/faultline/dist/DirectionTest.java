@@ -109,6 +109,7 @@ class DirectionTest {
             Map.entry("picocli..", "cli"),
             Map.entry("org.snakeyaml..", "service"),
             Map.entry("io.etcd..", "targets"),
+            Map.entry("org.postgresql..", "targets"),
             Map.entry("redis.clients..", "targets"),
             Map.entry("org.apache.zookeeper..", "targets"),
             Map.entry("org.apache.curator..", "targets"));

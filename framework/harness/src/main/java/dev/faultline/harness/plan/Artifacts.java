@@ -19,6 +19,7 @@ public final class Artifacts {
           "grants",
           "ledger",
           "memcached",
+          "postgres",
           "raft",
           "redis",
           "reference",

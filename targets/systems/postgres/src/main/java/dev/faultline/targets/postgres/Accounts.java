@@ -1,0 +1,47 @@
+package dev.faultline.targets.postgres;
+
+import dev.faultline.harness.Client;
+import dev.faultline.json.JsonView;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bank. A transfer reads both balances and writes what it has computed from them, without
+ * locking them first, so the total is kept only at a level that prevents lost updates.
+ */
+final class Accounts implements SqlSession.Body {
+  static final String DEFINITION =
+      "accounts (name text PRIMARY KEY, balance bigint NOT NULL CHECK (balance >= 0))";
+  private static final String SELECT = "SELECT name, balance FROM accounts";
+  private static final String UPDATE = "UPDATE accounts SET balance = ? WHERE name = ?";
+
+  @Override
+  public @Nullable Object run(SqlSession session, Client.Invocation op)
+      throws SQLException, InterruptedException {
+    if (op.f().equals("read")) {
+      return session.query(SELECT);
+    }
+    JsonView value = JsonView.of(op.f(), op.value());
+    if (op.f().equals("open")) {
+      session.update(
+          "INSERT INTO accounts VALUES (?, ?) ON CONFLICT DO NOTHING",
+          value.get("account").string(),
+          value.get("balance").integer());
+    } else {
+      transfer(
+          session,
+          value.get("from").string(),
+          value.get("to").string(),
+          value.get("amount").integer());
+    }
+    return null;
+  }
+
+  private static void transfer(SqlSession session, String from, String to, long amount)
+      throws SQLException, InterruptedException {
+    JsonView balances =
+        JsonView.of("accounts", session.query(SELECT + " WHERE name IN (?, ?)", from, to));
+    session.update(UPDATE, balances.get(from).integer() - amount, from);
+    session.update(UPDATE, balances.get(to).integer() + amount, to);
+  }
+}

@@ -1,0 +1,50 @@
+package dev.faultline.targets.postgres;
+
+import dev.faultline.harness.Client;
+import dev.faultline.workloads.txn.MicroOperation;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Transactions on a table with a row for each key. Each micro-operation is one statement.
+ *
+ * @param select reads a key
+ * @param upsert changes a key, and makes its row if there is none
+ * @param initial the value of a key without a row
+ */
+record KeyValueTable(String definition, String select, String upsert, @Nullable Object initial)
+    implements SqlSession.Body {
+  static final KeyValueTable LISTS =
+      new KeyValueTable(
+          "lists (key text PRIMARY KEY, value bigint[] NOT NULL)",
+          "SELECT key, value FROM lists WHERE key = ?",
+          "INSERT INTO lists VALUES (?, ARRAY[?])"
+              + " ON CONFLICT (key) DO UPDATE SET value = lists.value || excluded.value",
+          List.of());
+
+  static final KeyValueTable REGISTERS =
+      new KeyValueTable(
+          "registers (key text PRIMARY KEY, value bigint NOT NULL)",
+          "SELECT key, value FROM registers WHERE key = ?",
+          "INSERT INTO registers VALUES (?, ?)"
+              + " ON CONFLICT (key) DO UPDATE SET value = excluded.value",
+          null);
+
+  @Override
+  public Object run(SqlSession session, Client.Invocation op)
+      throws SQLException, InterruptedException {
+    List<MicroOperation> done = new ArrayList<>();
+    for (MicroOperation step : MicroOperation.fromJson(op.value())) {
+      if (step.isRead()) {
+        Object value = session.query(select, step.key()).get(step.key());
+        done.add(step.returning(value == null ? initial : value));
+      } else {
+        session.update(upsert, step.key(), step.value());
+        done.add(step);
+      }
+    }
+    return MicroOperation.toJson(done);
+  }
+}

@@ -1,0 +1,112 @@
+package dev.faultline.targets.postgres;
+
+import dev.faultline.harness.Client;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A connection that carries out each operation as one transaction, and never repeats one. */
+final class SqlSession implements Client.Session {
+
+  /**
+   * The errors that prove that a transaction was aborted, by the PostgreSQL 15 manual: {@code
+   * serialization_failure} and {@code deadlock_detected} (13.5, Serialization Failure Handling;
+   * appendix A, class 40, Transaction Rollback), and {@code check_violation} (5.4, Constraints),
+   * which a statement raises before any commit is sent. Any other error leaves the outcome unknown.
+   */
+  static final Set<String> ABORTED = Set.of("SQLSTATE 40001", "SQLSTATE 40P01", "SQLSTATE 23514");
+
+  /** The statements of an operation. */
+  @FunctionalInterface
+  interface Body {
+    /** Returns the result that the operation has if the commit succeeds. */
+    @Nullable Object run(SqlSession session, Client.Invocation op)
+        throws SQLException, InterruptedException;
+  }
+
+  private final Connection connection;
+  private final Duration thinkTime;
+  private final Body body;
+
+  SqlSession(Connection connection, SqlIsolation isolation, Duration thinkTime, Body body)
+      throws SQLException {
+    this.connection = connection;
+    this.thinkTime = thinkTime;
+    this.body = body;
+    try {
+      connection.setTransactionIsolation(isolation.jdbc());
+      connection.setAutoCommit(false);
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public Client.Result invoke(Client.Invocation op) throws SQLException, InterruptedException {
+    try {
+      Object result = body.run(this, op);
+      connection.commit();
+      return new Client.Result.Ok(result);
+    } catch (SQLException e) {
+      String state = "SQLSTATE " + e.getSQLState();
+      String reason = state + ": " + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+      if (!ABORTED.contains(state)) {
+        // The harness closes the session after an unknown outcome.
+        return new Client.Result.Info(reason);
+      }
+      connection.rollback();
+      return new Client.Result.Fail(reason);
+    }
+  }
+
+  /** The rows of a query for keys and their values; an array becomes a list. */
+  Map<String, Object> query(String sql, @Nullable Object... parameters) throws SQLException {
+    Map<String, Object> values = new TreeMap<>();
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      bind(statement, parameters);
+      try (ResultSet rows = statement.executeQuery()) {
+        while (rows.next()) {
+          Object value = rows.getObject(2);
+          values.put(
+              rows.getString(1),
+              value instanceof Array array ? List.of((Object[]) array.getArray()) : value);
+        }
+      }
+    }
+    return values;
+  }
+
+  /**
+   * Changes rows after the think time, in which others may change what this transaction has read.
+   */
+  void update(String sql, @Nullable Object... parameters)
+      throws SQLException, InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(thinkTime.toNanos());
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      bind(statement, parameters);
+      statement.executeUpdate();
+    }
+  }
+
+  private static void bind(PreparedStatement statement, @Nullable Object... parameters)
+      throws SQLException {
+    for (int i = 0; i < parameters.length; i++) {
+      statement.setObject(i + 1, parameters[i]);
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}

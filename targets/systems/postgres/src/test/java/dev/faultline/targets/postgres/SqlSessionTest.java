@@ -1,0 +1,53 @@
+package dev.faultline.targets.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.Client;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an error of a commit means. */
+class SqlSessionTest {
+  private final List<String> calls = new ArrayList<>();
+
+  private Client.Result commitFailingWith(String state) throws Exception {
+    Connection connection =
+        (Connection)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, method, arguments) -> {
+                  calls.add(method.getName());
+                  if (method.getName().equals("commit")) {
+                    throw new SQLException("ERROR: no\n  Detail: more", state);
+                  }
+                  return null;
+                });
+    try (SqlSession session =
+        new SqlSession(
+            connection, SqlIsolation.SERIALIZABLE, Duration.ZERO, (sql, op) -> List.of())) {
+      return session.invoke(new Client.Invocation("c1", "p1", "txn", null, List.of()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"40001", "40P01"})
+  void anAbortIsAFailureAndIsRolledBack(String state) throws Exception {
+    assertThat(commitFailingWith(state))
+        .isEqualTo(new Client.Result.Fail("SQLSTATE " + state + ": ERROR: no"));
+    assertThat(calls).endsWith("commit", "rollback", "close");
+  }
+
+  /** Completion unknown, a broken connection, a shutdown, an I/O error. */
+  @ParameterizedTest
+  @ValueSource(strings = {"40003", "08006", "57P01", "58030"})
+  void anyOtherErrorLeavesTheOutcomeUnknown(String state) throws Exception {
+    assertThat(commitFailingWith(state)).isInstanceOf(Client.Result.Info.class);
+  }
+}

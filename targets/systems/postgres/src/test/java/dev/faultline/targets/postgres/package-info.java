@@ -1,0 +1,4 @@
+@NullMarked
+package dev.faultline.targets.postgres;
+
+import org.jspecify.annotations.NullMarked;
