@@ -32,7 +32,7 @@ record DependencyGraph(List<Node> ring, List<Node> others, List<Edge> edges, boo
   /** A transaction with its micro-operations, or the part of a long cycle that is left out. */
   record Node(String title, List<Line> lines, boolean deciding) {}
 
-  /** A micro-operation; {@code involved} if a dependency of its transaction is about its key. */
+  /** A micro-operation; {@code involved} if a dependency is about its key. */
   record Line(String text, boolean involved) {}
 
   /** An arrow between two places of the ring. */
@@ -94,15 +94,18 @@ record DependencyGraph(List<Node> ring, List<Node> others, List<Edge> edges, boo
     for (String text : step.text().replaceFirst("^" + name + ": ?", "").split("; ", -1)) {
       int key = text.indexOf(' ') + 1;
       boolean involved =
-          own.stream()
-              .anyMatch(edge -> edge.key() != null && text.startsWith(edge.key() + " ", key));
+          (own.isEmpty() ? witness.cycle() : own)
+              .stream()
+                  .anyMatch(edge -> edge.key() != null && text.startsWith(edge.key() + " ", key));
       lines.add(new Line(Labels.cutMiddle(text, LINE_LENGTH), involved));
     }
     boolean deciding =
         witness.cycle().isEmpty()
             ? step.remark() != null
             : own.stream().anyMatch(Dependency::inCycle);
-    return new Node(Labels.cut(name + " · " + step.lane(), LINE_LENGTH), shorten(lines), deciding);
+    String remark = step.remark() == null ? "" : " · " + step.remark();
+    return new Node(
+        Labels.cut(name + " · " + step.lane() + remark, LINE_LENGTH), shorten(lines), deciding);
   }
 
   /** Of a long transaction, the micro-operations that its dependencies are about. */

@@ -17,7 +17,20 @@ final class Headline {
     }
     WitnessView story = WitnessView.of(input, broken);
     String meanwhile = Circumstances.of(input, story).sentence(story);
-    return (brief(story.sentence()) + " " + meanwhile).strip();
+    String what = story.witness().hasTransactions() ? anomaly(story) : brief(story.sentence());
+    return (what + " " + meanwhile).strip();
+  }
+
+  /** Half of a cycle says nothing, so of a long sentence only the name before its colon is kept. */
+  private static String anomaly(WitnessView story) {
+    String sentence = story.sentence();
+    int colon = sentence.indexOf(": ");
+    int length = story.witness().cycle().size();
+    if (sentence.length() <= LONG || colon < 0 || length < 2) {
+      return brief(sentence);
+    }
+    return "%s: a cycle of %s."
+        .formatted(sentence.substring(0, colon), Words.counted(length, "transaction"));
   }
 
   /** A sentence, or the first clause of a long one. */

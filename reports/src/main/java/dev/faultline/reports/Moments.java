@@ -140,7 +140,8 @@ final class Moments {
       return -1;
     }
     List<Witness.Step> deciding = witness.steps().stream().filter(s -> s.remark() != null).toList();
-    return (deciding.isEmpty() ? witness.steps() : deciding)
+    // An isolation anomaly needs all of its transactions; their remarks only give outcomes.
+    return (deciding.isEmpty() || witness.hasTransactions() ? witness.steps() : deciding)
         .stream().mapToLong(s -> Math.max(s.time(), s.until())).max().orElse(-1);
   }
 

@@ -76,6 +76,14 @@ class DependenciesTest {
   }
 
   @Test
+  void aLongHeadlineKeepsTheNameOfTheAnomaly() {
+    Witness skew = cycle(12, "x", SECOND);
+    Witness wordy =
+        new Witness("Write skew: " + "T1 -rw-> ".repeat(20), skew.steps(), skew.dependencies());
+    assertThat(Headline.of(input(wordy))).matches("Write skew: a cycle of 12.transactions\\.");
+  }
+
+  @Test
   void keysStayText() throws IOException {
     Witness witness = cycle(3, "<img>\"]|{{\u001b\n", SECOND);
     for (Report report : List.of(new JUnitReport(), new HtmlReport(), new CaseStudyReport())) {

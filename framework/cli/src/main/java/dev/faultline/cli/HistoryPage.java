@@ -14,13 +14,17 @@ import dev.faultline.harness.judge.Judgement.Standing;
 import dev.faultline.harness.judge.Judgement.Status;
 import dev.faultline.history.History;
 import dev.faultline.history.TransactionTable;
+import dev.faultline.history.formats.Meaning;
 import dev.faultline.spec.FaultPlan;
 import dev.faultline.spec.RunSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The page of a run for a history that no run of ours has recorded. */
 final class HistoryPage {
@@ -36,8 +40,10 @@ final class HistoryPage {
   static void write(Path page, Path file, List<ImportedCheck> checks) {
     ImportedCheck first = checks.get(0);
     // Without times there is nothing to chart, so the page gets only the counts.
-    History history = timed(first.history()) ? first.history() : History.of(List.of());
+    boolean timed = timed(first.history());
+    History history = timed ? first.history() : History.of(List.of());
     Object model = first.params().get("model");
+    Object level = level(first);
     String name = String.valueOf(file.getFileName());
     RunSpec run =
         new RunSpec(
@@ -61,10 +67,20 @@ final class HistoryPage {
         new Report.Input(
             run,
             history,
-            judgement(exercised(first.history(), history.duration()), checks),
+            judgement(
+                timed ? Exercised.of(history, 0) : counts(TransactionTable.of(first.history())),
+                checks),
             page.toAbsolutePath().resolveSibling(name + ".files"),
-            ShellCommand.faultline("check", file, "--explain"));
+            level == null
+                ? ShellCommand.faultline("check", file, "--explain")
+                : ShellCommand.faultline(
+                    "check", file, "--isolation", level.toString(), "--explain"));
     WholeFile.write(page, Results.report("report.html", input));
+  }
+
+  /** The isolation level that was judged; null for other properties. */
+  private static @Nullable Object level(ImportedCheck check) {
+    return check.property().equals(Meaning.ISOLATION) ? check.params().get("level") : null;
   }
 
   private static boolean timed(History history) {
@@ -73,17 +89,21 @@ final class HistoryPage {
         || TransactionTable.of(history).timed();
   }
 
-  private static Exercised exercised(History history, long duration) {
-    Exercised all = Exercised.of(history, 0);
+  /** Counted in the table, since the entries of a large one would not fit into memory. */
+  private static Exercised counts(TransactionTable table) {
+    Map<String, Long> outcomes = new TreeMap<>();
+    for (int txn = 0; txn < table.size(); txn++) {
+      outcomes.merge(table.outcome(txn).name().toLowerCase(Locale.ROOT), 1L, Long::sum);
+    }
     return new Exercised(
-        all.operations(),
-        all.ok(),
-        all.fail(),
-        all.info(),
-        all.byFunction(),
-        all.events(),
-        all.duringFaults(),
-        duration);
+        table.size(),
+        outcomes.getOrDefault("ok", 0L),
+        outcomes.getOrDefault("fail", 0L),
+        outcomes.getOrDefault("info", 0L),
+        Map.of("txn", outcomes),
+        Map.of(),
+        0,
+        0);
   }
 
   private static Judgement judgement(Exercised exercised, List<ImportedCheck> checks) {
@@ -97,6 +117,9 @@ final class HistoryPage {
               .map(Property::summary)
               .findFirst()
               .orElse("");
+      if (level(check) != null) {
+        summary = "transactions have the isolation level " + level(check);
+      }
       findings.add(new Finding(check.property(), summary, Standing.EXPECTED, "", check.verdict()));
       if (check.verdict() instanceof Verdict.Unknown unknown) {
         reasons.add(unknown.reason() + "; " + unknown.remedy());
