@@ -172,6 +172,13 @@ final class CheckCommand implements Callable<Integer> {
     this.root = root;
   }
 
+  /** With the defaults of all other options. */
+  CheckCommand(Root root, List<Path> paths, @Nullable String isolation) {
+    this(root);
+    this.paths = paths;
+    this.isolation = isolation;
+  }
+
   @Override
   public Integer call() {
     Asked asked = asked();

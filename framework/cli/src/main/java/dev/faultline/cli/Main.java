@@ -35,7 +35,8 @@ public final class Main {
   static int run(Terminal terminal, String... args) {
     Root root = new Root(terminal);
     try {
-      return commandLine(root, args).execute(args);
+      CheckCommand check = CheckFastPath.parse(root, args);
+      return check != null ? check.call() : commandLine(root, args).execute(args);
     } catch (Throwable bug) {
       return ErrorPrinter.tell(terminal, root.verbose(), bug);
     }
