@@ -62,6 +62,28 @@ class BenchCheckerTest {
     assertThat(bench("--peer", "polylin").exit()).isEqualTo(3);
   }
 
+  @Test
+  void verdictsOnTransactionsAreComparedWithThoseOfThePeer() throws Exception {
+    Path program =
+        Files.writeString(
+            dir.resolve("accepts all"), "#!/bin/sh\nprintf '%s \\t true\\n' \"$5\"\n");
+    assertThat(program.toFile().setExecutable(true)).isTrue();
+    Path lost =
+        Files.writeString(
+            dir.resolve("lost.txt"), "r(1,0,0,0)\nw(1,1,0,0)\nr(1,0,1,1)\nw(1,2,1,1)\n");
+    Answer answer =
+        bench(
+            "--peer=elle=" + program,
+            "--transactions=elle:serializable=" + lost,
+            "--rows=25-26",
+            "--scale=1000");
+    assertThat(answer.out())
+        .as(answer.err())
+        .contains("none: give --peer adya=PROGRAM")
+        .containsPattern("strict-serializable: command \\(ok\\) .* elle \\d")
+        .containsPattern("lost.txt, serializable: verdicts differ .*\\(illegal\\) +ok");
+  }
+
   private Answer bench(String... more) throws Exception {
     List<String> args = new ArrayList<>(List.of("bench", "checker"));
     args.addAll(List.of(more));

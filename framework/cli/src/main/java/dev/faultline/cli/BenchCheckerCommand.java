@@ -26,15 +26,14 @@ import picocli.CommandLine.Option;
       "Compare the speed of the checker with its performance targets and with other "
           + "checkers.%n",
       "Each target, a row of docs/benchmarks.md, has a minimum, which must be met, "
-          + "and a goal. All checkers use one thread. A figure is the median of at least "
-          + "seven checks after a warm-up, or of three where one takes seconds.%n",
+          + "and a goal. That page also says how each is measured.%n",
       "'scripts/peers/install DIR' installs Porcupine and its recorded histories for "
           + "--peers.%n"
     },
     footer =
         "%nExit codes: 0 every minimum is met, 1 some minimum is missed, 3 could not " + "run.")
 final class BenchCheckerCommand implements Callable<Integer> {
-  private static final int ROWS = 23;
+  private static final int ROWS = 29;
 
   private final Root root;
 
@@ -47,7 +46,9 @@ final class BenchCheckerCommand implements Callable<Integer> {
   @Option(
       names = "--peer",
       paramLabel = "NAME=PROGRAM",
-      description = "The program of another checker that you have: polylin=PATH or porcupine=PATH.")
+      description =
+          "The program of another checker that you have. NAME is porcupine, polylin, "
+              + "awdit, adya, elle or polysi.")
   private Map<String, Path> programs = new LinkedHashMap<>();
 
   @Option(
@@ -57,13 +58,19 @@ final class BenchCheckerCommand implements Callable<Integer> {
   private @Nullable Path histories;
 
   @Option(
+      names = "--transactions",
+      paramLabel = "PEER:LEVEL=FILE",
+      description = "One more history for the row of this peer, such as awdit:causal=history.txt.")
+  private List<String> transactions = new ArrayList<>();
+
+  @Option(
       names = "--rows",
       paramLabel = "ROWS",
       split = ",",
       description =
           "Only these rows, such as 2-7,15. Row 0 is a table of histories with crashed "
-              + "operations. Default: 0-23.")
-  private List<String> rows = List.of("0-23");
+              + "operations; 24-29 are about isolation. Default: 0-29.")
+  private List<String> rows = List.of("0-" + ROWS);
 
   @Option(
       names = "--cap",
@@ -83,7 +90,8 @@ final class BenchCheckerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    CheckerBench bench = new CheckerBench(peers, programs, histories, Math.max(1, scale), cap);
+    CheckerBench bench =
+        new CheckerBench(peers, programs, histories, transactions, Math.max(1, scale), cap);
     List<Line> lines = new ArrayList<>();
     bench.run(
         numbers(),
@@ -93,7 +101,11 @@ final class BenchCheckerCommand implements Callable<Integer> {
             root.terminal()
                 .err()
                 .printf(
-                    "%d  %s: %s  %s%n", line.bar(), line.what(), line.ours(), word(line.grade()));
+                    "%d  %s: %s  %s%n",
+                    line.bar(),
+                    TerminalText.text(line.what()),
+                    TerminalText.text(line.ours()),
+                    word(line.grade()));
             root.terminal().err().flush();
           }
         });
@@ -140,11 +152,11 @@ final class BenchCheckerCommand implements Callable<Integer> {
     for (Line line : lines) {
       table.row(
           Integer.toString(line.bar()),
-          line.what(),
+          TerminalText.text(line.what()),
           line.floor(),
           line.aim(),
-          line.ours(),
-          line.peer(),
+          TerminalText.text(line.ours()),
+          TerminalText.text(line.peer()),
           line.ratioText(),
           word(line.grade()));
     }

@@ -5,6 +5,7 @@ import dev.faultline.harness.reaper.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 public final class CheckerBench {
   private final @Nullable Path histories;
   private final Peers peers;
+  private final List<IsolationCase> transactions;
   private final int scale;
 
   /**
    * @param peers a folder filled by {@code scripts/peers/install}, or null
    * @param programs peers that lie elsewhere, by their names
    * @param histories a folder of recorded histories with their {@code MANIFEST.tsv}, or null
+   * @param transactions more files for the rows of isolation, each as {@code PEER:LEVEL=FILE}
    * @param scale 1 for the real sizes; larger ones make a test of this code, not of speed
    * @param capSeconds of one check of a peer
    */
@@ -27,10 +30,12 @@ public final class CheckerBench {
       @Nullable Path peers,
       Map<String, Path> programs,
       @Nullable Path histories,
+      List<String> transactions,
       int scale,
       long capSeconds) {
     this.peers = new Peers(peers, programs, capSeconds);
     this.histories = histories;
+    this.transactions = transactions.stream().map(IsolationCase::parse).toList();
     this.scale = scale;
   }
 
@@ -57,6 +62,7 @@ public final class CheckerBench {
       new MadeRows(room).measure();
       new CrashedRows(room).measure();
       new LimitRows(room).measure();
+      new IsolationRows(room).measure(transactions);
     } catch (IOException e) {
       throw new EnvironmentException("bench: " + e.getMessage(), e);
     } finally {

@@ -3,15 +3,12 @@ package dev.faultline.cli.bench;
 import dev.faultline.cli.bench.Line.Grade;
 import dev.faultline.history.History;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The command as a process of its own: bars 9, 18 and 22. */
 final class CommandRows {
@@ -20,13 +17,6 @@ final class CommandRows {
   CommandRows(BenchContext room) {
     this.room = room;
   }
-
-  /**
-   * How a command ended.
-   *
-   * @param resident bytes of the process at its most, 0 where that cannot be told
-   */
-  private record Ended(int exit, double seconds, long resident, String text) {}
 
   void measure() throws IOException {
     if (room.wants(9)) {
@@ -53,12 +43,12 @@ final class CommandRows {
     String[] args = {"check", file.toString(), "--model", "register"};
     Pace pace = Pace.now(room.peers());
     double[] seconds = new double[3];
-    Ended ended = new Ended(0, 0, 0, "");
+    ProcessRun ended = new ProcessRun(0, 0, 0, 0, "");
     for (int i = 0; i < seconds.length; i++) {
       ended = run("900m", args);
       seconds[i] = ended.seconds();
       if (ended.exit() != 0) {
-        room.open(9, what, "exit code %d: %s".formatted(ended.exit(), ended.text()));
+        room.open(9, what, "exit code %d: %s".formatted(ended.exit(), ended.lastLine()));
         return;
       }
     }
@@ -94,8 +84,8 @@ final class CommandRows {
           .map(Path::toString)
           .forEach(args::add);
     }
-    Ended ended = run("256m", args.toArray(String[]::new));
-    boolean died = ended.text().contains("OutOfMemory");
+    ProcessRun ended = run("256m", args.toArray(String[]::new));
+    boolean died = ended.outOfMemory();
     room.line(
         new Line(
             18,
@@ -123,11 +113,13 @@ final class CommandRows {
     Pace pace = Pace.now(room.peers());
     double[] seconds = new double[7];
     for (int i = 0; i < seconds.length; i++) {
-      Ended ended = run("", "check", file.toString());
+      ProcessRun ended = run("", "check", file.toString());
       seconds[i] = ended.seconds();
       if (ended.exit() > 1) {
         room.open(
-            22, "check of an etcd log, cold", "exit code " + ended.exit() + ": " + ended.text());
+            22,
+            "check of an etcd log, cold",
+            "exit code " + ended.exit() + ": " + ended.lastLine());
         return;
       }
     }
@@ -144,76 +136,7 @@ final class CommandRows {
             pace.atMost(seconds[3], 0.6, 0.25)));
   }
 
-  private Ended run(String heap, String... args) throws IOException {
-    List<String> command = new ArrayList<>();
-    Path launcher = launcher();
-    if (launcher != null) {
-      command.add(launcher.toString());
-    } else {
-      command.add(ProcessHandle.current().info().command().orElse("java"));
-      for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-        if (!flag.startsWith("-Xm")) {
-          command.add(flag);
-        }
-      }
-      command.addAll(List.of("-cp", classPath(), "dev.faultline.cli.Main"));
-    }
-    command.addAll(List.of(args));
-    Path out = room.scratch().resolve("out.txt");
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.redirectOutput(out.toFile());
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home", ""));
-    if (!heap.isEmpty()) {
-      builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx" + heap);
-    }
-    long from = System.nanoTime();
-    Process process = builder.start();
-    long resident = 0;
-    try {
-      while (!process.waitFor(10, java.util.concurrent.TimeUnit.MILLISECONDS)) {
-        resident = Math.max(resident, resident(process.pid()));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      process.destroy();
-    }
-    double seconds = (System.nanoTime() - from) / 1e9;
-    String text = Files.readString(out, StandardCharsets.UTF_8);
-    String last = text.strip();
-    String shown =
-        text.contains("OutOfMemory") ? "OutOfMemory" : last.substring(last.lastIndexOf('\n') + 1);
-    return new Ended(process.exitValue(), seconds, resident, shown);
-  }
-
-  /** {@code ./faultline}, if it would run the same classes as this; null if not. */
-  private static @Nullable Path launcher() throws IOException {
-    Path root = Path.of(System.getProperty("faultline.root", ""));
-    Path current = root.resolve(".faultline/current");
-    if (!Files.exists(current)) {
-      return null;
-    }
-    Path paths = Path.of(Files.readString(current).strip(), "classpath");
-    boolean same = Files.exists(paths) && Files.readString(paths).strip().equals(classPath());
-    return same ? root.resolve("faultline") : null;
-  }
-
-  private static String classPath() {
-    return System.getProperty("java.class.path", "");
-  }
-
-  /** At its most, so far. */
-  private static long resident(long pid) {
-    try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/status"))) {
-      return lines
-              .filter(line -> line.startsWith("VmHWM"))
-              .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-              .findFirst()
-              .orElse(0)
-          * 1024;
-    } catch (IOException | java.io.UncheckedIOException e) {
-      return 0;
-    }
+  private ProcessRun run(String heap, String... args) throws IOException {
+    return ProcessRun.faultline(room.scratch(), heap, args);
   }
 }

@@ -54,20 +54,19 @@ final class FormatRows {
     long from = System.nanoTime();
     for (String line : Files.readAllLines(folder.resolve("MANIFEST.tsv"))) {
       String[] row = line.split("\t", -1);
-      String expected = row[7];
-      boolean good = expected.equals("linearizable") || expected.equals("valid");
-      if (!good && !expected.equals("not-linearizable") && !expected.equals("invalid")) {
-        continue;
+      List<PublishedVerdict> published = PublishedVerdict.parse(row[7]);
+      List<String> differing = new ArrayList<>();
+      for (PublishedVerdict verdict : published) {
+        String word = judge(folder.resolve(row[0]), verdict.params());
+        // Where all operations failed, or nobody read, nothing is violated and nothing is proven.
+        if (!(verdict.valid() ? List.of("ok", "nothing") : List.of("illegal")).contains(word)) {
+          differing.add(word);
+        }
       }
-      String word = judge(folder.resolve(row[0]));
-      if (word.equals("isolation")) {
-        continue;
-      }
-      // Where all operations failed, or nobody read, nothing is violated and nothing is proven.
-      if (word.equals(good ? "ok" : "illegal") || (good && word.equals("nothing"))) {
+      if (!differing.isEmpty()) {
+        wrong.add(row[0] + ": " + differing.getFirst() + ", published " + row[7]);
+      } else if (!published.isEmpty()) {
         right++;
-      } else {
-        wrong.add(row[0] + ": " + word + ", published " + expected);
       }
     }
     room.line(
@@ -84,15 +83,12 @@ final class FormatRows {
             wrong.isEmpty() && right > 0 ? Grade.AIM : Grade.MISSED));
   }
 
-  private static String judge(Path file) throws IOException {
+  private static String judge(Path file, Map<String, String> params) throws IOException {
     try {
       Imported imported = Formats.read(file, null, Long.MAX_VALUE);
       ImportedCheck check =
           ImportedCheck.of(
-              imported, Map.of(), () -> new Budget(Duration.ofSeconds(10), 2_000_000_000L));
-      if (check.property().equals("isolation")) {
-        return "isolation";
-      }
+              imported, params, () -> new Budget(Duration.ofSeconds(10), 2_000_000_000L));
       return check.nothing() ? "nothing" : BenchContext.word(check.verdict());
     } catch (HistoryException e) {
       return e.getMessage() == null ? "unreadable" : e.getMessage();

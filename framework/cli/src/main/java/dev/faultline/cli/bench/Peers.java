@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class Peers {
   private static final String PORCUPINE = "porcupine";
   private static final String POLYLIN = "polylin";
-  private static final List<String> NAMES = List.of(PORCUPINE, POLYLIN);
+  private static final List<String> NAMES =
+      Stream.concat(
+              Stream.of(PORCUPINE, POLYLIN),
+              Stream.of(IsolationPeer.values()).map(IsolationPeer::id))
+          .toList();
 
   private final Map<String, Path> programs = new LinkedHashMap<>();
   private final @Nullable Path folder;
@@ -89,6 +95,13 @@ final class Peers {
 
   boolean has(String name) {
     return programs.containsKey(name);
+  }
+
+  /** Runs a peer that is there, for no longer than the cap. */
+  ProcessRun run(String name, List<String> arguments, Path scratch) throws IOException {
+    List<String> command = new ArrayList<>(arguments);
+    command.addFirst(String.valueOf(programs.get(name)));
+    return ProcessRun.of(new ProcessBuilder(command), scratch, Duration.ofSeconds(capSeconds));
   }
 
   /** The recorded histories that come with a peer; null if they are not there. */

@@ -1,8 +1,11 @@
 package dev.faultline.cli.bench;
 
+import java.util.Locale;
+
 /**
  * The parameters of a generated history of transactions.
  *
+ * @param name of the workload
  * @param lists whether keys are lists to append to, and not registers
  * @param transactions how many commit
  * @param keys how many are in use at a time
@@ -11,6 +14,7 @@ package dev.faultline.cli.bench;
  * @param reads the share of reads among the events
  */
 record TransactionShape(
+    String name,
     Store store,
     boolean lists,
     int transactions,
@@ -35,16 +39,23 @@ record TransactionShape(
 
   /** Many sessions of five events a transaction on average, as AWDIT generates them. */
   static TransactionShape manySessions(int events) {
-    return new TransactionShape(Store.STALE, false, events / 5, 318, 1_000, 0.8, 1, 9, 0.8);
+    return new TransactionShape(
+        "many-sessions", Store.STALE, false, events / 5, 318, 1_000, 0.8, 1, 9, 0.8);
   }
 
   /** Short transactions on a few lists, as adya generates them. */
   static TransactionShape listAppend(Store store, int transactions) {
-    return new TransactionShape(store, true, transactions, 8, 8, 1.5, 1, 4, 0.5);
+    return new TransactionShape("list-append", store, true, transactions, 8, 8, 1.5, 1, 4, 0.5);
   }
 
   /** Long transactions that write keys without reading them, as in PolySI's evaluation. */
   static TransactionShape blindWrites(Store store, int transactions, double skew) {
-    return new TransactionShape(store, false, transactions, 20, 10_000, skew, 15, 15, 0.5);
+    String name = skew == 0 ? "blind-uniform" : "blind-zipf";
+    return new TransactionShape(name, store, false, transactions, 20, 10_000, skew, 15, 15, 0.5);
+  }
+
+  /** For a table, such as {@code list-append 10,000, snapshot store}. */
+  String title() {
+    return "%s %,d, %s store".formatted(name, transactions, store.name().toLowerCase(Locale.ROOT));
   }
 }
