@@ -43,12 +43,19 @@ public final class Training {
   /** Goes through commands that ask nothing of the machine, in an empty folder that is given. */
   public static void main(String[] args) throws IOException {
     Path folder = Files.createDirectories(Path.of(args[0]));
-    List<String> check = new ArrayList<>(List.of("check"));
+    List<String> check = new ArrayList<>(List.of("check", "--quiet"));
     Samples.write(folder, OPERATIONS).forEach(file -> check.add(file.toString()));
+    List<List<String>> commands =
+        new ArrayList<>(List.of(List.of("list"), List.of("--help"), check));
+    Samples.transactions(folder)
+        .forEach((file, levels) -> {
+          for (String level : levels) {
+            commands.add(List.of("check", file.toString(), "--isolation", level));
+          }
+        });
     Terminal terminal = Terminal.system();
-    for (String[] command :
-        List.of(new String[] {"list"}, new String[] {"--help"}, check.toArray(String[]::new))) {
-      int unused = Main.run(terminal, command);
+    for (List<String> command : commands) {
+      int unused = Main.run(terminal, command.toArray(String[]::new));
     }
     terminal.flush();
   }

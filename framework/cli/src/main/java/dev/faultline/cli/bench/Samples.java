@@ -1,12 +1,15 @@
 package dev.faultline.cli.bench;
 
+import dev.faultline.cli.bench.TransactionShape.Store;
 import dev.faultline.history.Entry;
 import dev.faultline.history.History;
 import dev.faultline.history.HistoryWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Histories in several formats, for whoever wants the checker to have seen some. */
 public final class Samples {
@@ -24,6 +27,27 @@ public final class Samples {
     Path etcd = folder.resolve("etcd.log");
     Files.writeString(etcd, etcd());
     return List.of(stamped, edn, lines, etcd);
+  }
+
+  /** Writes transactions in several formats; each file with levels, of which some do not hold. */
+  public static Map<Path, List<String>> transactions(Path folder) throws IOException {
+    Map<Path, List<String>> levels = new LinkedHashMap<>();
+    levels.put(
+        TransactionText.PLUME.write(TransactionShape.manySessions(100_000), folder, "sessions"),
+        IsolationPeer.AWDIT_LEVELS);
+    levels.put(
+        TransactionText.PLUME.write(
+            TransactionShape.blindWrites(Store.SNAPSHOT, 500, 0.8), folder, "blind"),
+        List.of("snapshot-isolation", "serializable"));
+    levels.put(
+        TransactionText.JSON_LINES.write(
+            TransactionShape.listAppend(Store.SERIALIZABLE, 20_000), folder, "lists"),
+        List.of("read-committed", "strict-serializable"));
+    levels.put(
+        TransactionText.EDN.write(
+            TransactionShape.listAppend(Store.SNAPSHOT, 5_000), folder, "lists"),
+        List.of("snapshot-isolation", "serializable"));
+    return levels;
   }
 
   /** Writes our own lines, by turns, as a simulation does. */
