@@ -10,8 +10,8 @@ final class StreamProcessesTest {
   private static final String PLAN =
       """
       {"faults": [
-        {"id": "f1", "do": "kill", "node": "$leader", "from": {"at": "2s"}, "for": "500ms"},
-        {"id": "f2", "do": "partition", "isolate": "n1", "from": {"at": "4s"}, "for": "1s"}]}
+        {"id": "f1", "do": "partition", "isolate": "n1", "from": {"at": "2s"}, "for": "1s"},
+        {"id": "f2", "do": "kill", "node": "$leader", "from": {"at": "5s"}, "for": "500ms"}]}
       """;
 
   @FaultTest(
@@ -25,6 +25,9 @@ final class StreamProcessesTest {
   @Test
   void itHoldsInContainers() throws IOException, InterruptedException {
     SystemRun.needsContainers();
-    SystemRun.of(StreamProcessesTest.class, "stream", "append-log").plan(PLAN).holds("kill");
+    SystemRun.of(StreamProcessesTest.class, "stream", "append-log")
+        .plan(PLAN)
+        .lasting(9)
+        .holds("kill");
   }
 }

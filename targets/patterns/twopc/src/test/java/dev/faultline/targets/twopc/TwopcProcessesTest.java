@@ -20,9 +20,9 @@ final class TwopcProcessesTest {
     String plan =
         """
         {"faults": [
-          {"id": "f1", "do": "kill", "node": "coordinator", "from": {"at": "2s"}, "for": "500ms"},
-          {"id": "f2", "do": "partition", "isolate": "p1", "from": {"at": "4s"}, "for": "1s"}]}
+          {"id": "f1", "do": "partition", "isolate": "p1", "from": {"at": "2s"}, "for": "1s"},
+          {"id": "f2", "do": "kill", "node": "coordinator", "from": {"at": "5s"}, "for": "500ms"}]}
         """;
-    SystemRun.of(TwopcProcessesTest.class, "twopc", "bank").plan(plan).lasting(7).holds("kill");
+    SystemRun.of(TwopcProcessesTest.class, "twopc", "bank").plan(plan).lasting(9).holds("kill");
   }
 }
