@@ -43,6 +43,9 @@ final class ImportedIsolation {
         new IsolationFactory()
             .create(Meaning.ISOLATION, JsonView.of("checker isolation", params))
             .survey(history, others, budget);
+    if (params.get("init") != null) {
+      notes.add("The initial value %s is shown as nil.".formatted(params.get("init")));
+    }
     notes.addAll(result.inference());
     if (result.verdict() instanceof Verdict.Valid valid && valid.examined() == 0) {
       Verdict nothing =
@@ -68,6 +71,10 @@ final class ImportedIsolation {
   }
 
   private static @Nullable String remark(IsolationResult result) {
+    if (result.verdict() instanceof Verdict.Invalid invalid
+        && invalid.clause().equals("garbage-read")) {
+      return "no level holds; if keys were not empty at first, give --param init=VALUE or unwritten=ignore";
+    }
     if (result.strongest().isEmpty() && result.anomalies().isEmpty()) {
       return null;
     }

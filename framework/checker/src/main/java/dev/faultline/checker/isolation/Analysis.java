@@ -47,7 +47,8 @@ final class Analysis {
     if (reads().violation() != null) {
       return reads().violation();
     }
-    if (isEasierWithSessions(level) && check(level.withSessions(), budget) == null) {
+    IsolationLevel easier = writes.table.size() < MANY ? null : easier(level);
+    if (easier != null && check(easier, budget) == null) {
       return null;
     }
     return switch (level.base()) {
@@ -58,12 +59,18 @@ final class Analysis {
     };
   }
 
-  /** Sessions shorten vector clocks, and guide a search that has no times. */
-  private boolean isEasierWithSessions(IsolationLevel level) {
-    return writes.table.size() >= MANY
-        && level.precedence() == Precedence.UNORDERED
-        && level.base().implies(Base.CAUSAL)
-        && (level.base() == Base.CAUSAL || !writes.table.timed());
+  /**
+   * A stronger level that takes less time to prove, if there is one. Sessions shorten vector
+   * clocks, and every known edge guides a search that has no times.
+   */
+  private @Nullable IsolationLevel easier(IsolationLevel level) {
+    boolean unguided = !writes.table.timed() && level.base().implies(Base.CAUSAL);
+    if (level.precedence() == Precedence.UNORDERED && (unguided || level.base() == Base.CAUSAL)) {
+      return level.withSessions();
+    }
+    return unguided && level.base() == Base.PARALLEL_SNAPSHOT_ISOLATION
+        ? new IsolationLevel(Base.SNAPSHOT_ISOLATION, level.precedence())
+        : null;
   }
 
   private @Nullable Violation readUncommitted(Precedence precedence) {

@@ -49,6 +49,10 @@ final class Edge {
     return kind != Kind.PROCESS && kind != Kind.REALTIME;
   }
 
+  private String label() {
+    return hasKey() ? kind.id() + "(" + Transaction.text(key) + ")" : kind.id();
+  }
+
   /** Some edges, and after them all that they were inferred from. */
   static List<Edge> withPremises(List<Edge> edges) {
     List<Edge> all = new ArrayList<>(edges);
@@ -59,14 +63,14 @@ final class Edge {
     return all;
   }
 
-  /** Such as {@code T1 -wr-> T2 -rw-> T1}. */
+  /** Such as {@code T1 -wr(x)-> T2 -process-> T1}. */
   static String text(List<Edge> path) {
     return Transaction.name(path.getFirst().from)
         + " "
         + Transaction.abridged(
             path.size(),
             i -> i < 7 || i == path.size() - 1,
-            i -> "-%s-> %s".formatted(path.get(i).kind.id(), Transaction.name(path.get(i).to)),
+            i -> "-%s-> %s".formatted(path.get(i).label(), Transaction.name(path.get(i).to)),
             " ");
   }
 }

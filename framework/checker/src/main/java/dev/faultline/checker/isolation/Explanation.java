@@ -174,9 +174,19 @@ final class Explanation {
       steps.add(
           writes.table.timed()
               ? step
-              : new Witness.Step(step.index(), 0, 0, step.lane(), step.text(), remark));
+              : new Witness.Step(
+                  step.index(), 0, 0, step.lane(), step.text(), position(place, remark)));
     }
     return steps;
+  }
+
+  /** Without times, this is how a transaction is found in its file. */
+  private String position(int place, @Nullable String remark) {
+    int count = 0;
+    for (int t = 0; t <= numbers[place]; t++) {
+      count += writes.table.session(t) == transactions.get(place).session() ? 1 : 0;
+    }
+    return "transaction " + count + " of its session" + (remark == null ? "" : "; " + remark);
   }
 
   private static String text(Access access, Set<Access> all) {

@@ -29,11 +29,8 @@ final class Inference {
     if (recorded.ambiguousRead() != NONE) {
       notes.add("Reads of values that were written more than once are left out.");
     }
-    if (recorded.garbage() != null) {
-      notes.add(
-          analysis.writes.garbage() == null
-              ? "Reads of values that nobody wrote are left out."
-              : "Keys are empty at first; --param unwritten=ignore allows values from elsewhere.");
+    if (recorded.garbage() != null && analysis.writes.garbage() == null) {
+      notes.add("Reads of values that nobody wrote are left out.");
     }
     return notes;
   }

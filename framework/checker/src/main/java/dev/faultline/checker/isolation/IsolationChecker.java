@@ -13,9 +13,11 @@ import dev.faultline.checker.isolation.IsolationLevel.Precedence;
 import dev.faultline.checker.isolation.Transaction.Access;
 import dev.faultline.history.History;
 import dev.faultline.history.TransactionTable;
+import dev.faultline.json.JsonView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,20 +34,31 @@ public final class IsolationChecker implements Checker {
       new Property("isolation", "transactions have the isolation level that is asked for");
 
   private final IsolationLevel level;
+  private final Property property;
+  private final @Nullable Object initial;
   private final boolean ignoreUnwritten;
   private final boolean witness;
   private final boolean verify;
 
-  IsolationChecker(IsolationLevel level, boolean ignoreUnwritten, boolean witness, boolean verify) {
-    this.level = level;
-    this.ignoreUnwritten = ignoreUnwritten;
-    this.witness = witness;
-    this.verify = verify;
+  IsolationChecker(JsonView params) {
+    params.only(Set.of("level", "init", "unwritten", "witness", "verify"));
+    JsonView named = params.find("level");
+    level = named == null ? IsolationLevel.STRICT_SERIALIZABLE : IsolationLevel.of(named.string());
+    property = named == null ? PROPERTY : new Property(PROPERTY.id(), "transactions have the isolation level " + level);
+    Object init = params.map().get("init");
+    initial = init instanceof Integer small ? (Object) small.longValue() : init;
+    JsonView unwritten = params.find("unwritten");
+    if (unwritten != null && !Set.of("ignore", "invalid").contains(unwritten.string())) {
+      throw unwritten.error("'%s', want ignore or invalid".formatted(unwritten.string()));
+    }
+    ignoreUnwritten = unwritten != null && unwritten.string().equals("ignore");
+    witness = params.find("witness") == null || params.get("witness").bool();
+    verify = params.find("verify") != null && params.get("verify").bool();
   }
 
   @Override
   public Property property() {
-    return new Property(PROPERTY.id(), "transactions have the isolation level " + level);
+    return property;
   }
 
   @Override
@@ -71,17 +84,17 @@ public final class IsolationChecker implements Checker {
             table.unsupported() + " is no read, write or append of a key",
             "record transactions as lists of [r key value], [w key value] and [append key value]");
       }
-      Writes writes = new Writes(table);
+      Writes writes = new Writes(initial == null ? table : Projection.withInitial(table, initial));
       if (writes.mixedKey() != NONE) {
         return unknown(
             "the key %s is used both as a register and as a list"
-                .formatted(Transaction.text(table.keyObject(writes.mixedKey()))),
+                .formatted(Transaction.text(writes.table.keyObject(writes.mixedKey()))),
             "write single values to registers, and append to other keys");
       }
       return new Check(history, writes, budget).result(others);
     } catch (OutOfMemoryError full) {
       return unknown(
-          "the heap of %,d MB is full".formatted(Runtime.getRuntime().maxMemory() >> 20),
+          "the heap is full",
           "give the JVM more (JAVA_TOOL_OPTIONS=-Xmx4g)");
     }
   }

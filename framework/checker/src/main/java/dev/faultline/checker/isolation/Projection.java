@@ -40,19 +40,44 @@ final class Projection {
 
   private static TransactionTable of(Writes writes, int[] transactions, IntPredicate writers) {
     TransactionTable table = writes.table;
-    boolean timed = table.timed();
-    TransactionTable.Builder part = new TransactionTable.Builder(timed);
+    TransactionTable.Builder part = new TransactionTable.Builder(table.timed());
     for (int t : transactions) {
       for (int op = table.start(t); op < table.end(t); op++) {
         copy(writes, op, writers, part);
       }
-      part.end(
-          table.session(t),
-          table.outcome(t),
-          timed ? table.invoked(t) : 0,
-          timed ? table.returned(t) : 0);
+      end(table, t, part);
     }
     return part.build();
+  }
+
+  /** The whole history, with nil in place of the value that registers hold at first. */
+  static TransactionTable withInitial(TransactionTable table, Object initial) {
+    TransactionTable.Builder all = new TransactionTable.Builder(table.timed());
+    for (int t = 0; t < table.size(); t++) {
+      for (int op = table.start(t); op < table.end(t); op++) {
+        Object key = table.keyObject(table.key(op));
+        Object value =
+            table.kind(op) == READ_LIST
+                ? table.listObject(table.value(op))
+                : table.valueObject(table.value(op));
+        switch (table.kind(op)) {
+          case APPEND -> all.append(key, value);
+          case WRITE -> all.write(key, initial.equals(value) ? null : value);
+          default -> all.read(key, initial.equals(value) ? null : value);
+        }
+      }
+      end(table, t, all);
+    }
+    return all.build();
+  }
+
+  private static void end(TransactionTable table, int t, TransactionTable.Builder copy) {
+    boolean timed = table.timed();
+    copy.end(
+        table.session(t),
+        table.outcome(t),
+        timed ? table.invoked(t) : 0,
+        timed ? table.returned(t) : 0);
   }
 
   private static void copy(
