@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -43,13 +42,14 @@ final class CorporaTest {
 
   private record Row(String file, String format, String model, String verdict) {
     boolean good() {
-      return verdict.equals("linearizable") || verdict.equals("valid");
+      return verdict.equals("linearizable")
+          || verdict.equals("valid")
+          || verdict.contains("satisfie");
     }
 
-    /** Models that are about transactions. */
-    boolean transactions() {
-      return Set.of("kv transactions", "list-append", "rw-register", "long-fork").contains(model)
-          || model.startsWith("comments");
+    /** Elle does not look for values of registers that nobody wrote, and its example reads one. */
+    Map<String, String> params() {
+      return model.equals("rw-register") ? Map.of("unwritten", "ignore") : Map.of();
     }
   }
 
@@ -73,12 +73,13 @@ final class CorporaTest {
       if (!FORMATS.getOrDefault(row.format(), List.of("plume")).contains(format)) {
         wrong.add("%s: format %s, want %s".formatted(row.file(), format, row.format()));
       }
-      ImportedCheck check =
-          ImportedCheck.of(
-              imported, Map.of(), () -> new Budget(Duration.ofSeconds(10), 1_000_000_000));
+      ImportedCheck check = check(imported, row.params());
+      if (row.verdict().startsWith("strongest") && !row.verdict().endsWith(strongest(imported))) {
+        wrong.add("%s: want %s, got %s".formatted(row.file(), row.verdict(), strongest(imported)));
+      }
       String got = word(check);
-      String want = row.transactions() ? "isolation" : row.good() ? "valid" : "invalid";
-      counts[row.transactions() ? 2 : row.good() ? 0 : 1]++;
+      String want = row.good() ? "valid" : "invalid";
+      counts[check.property().equals(Meaning.ISOLATION) ? 2 : row.good() ? 0 : 1]++;
       // Where all failed, or nobody read, there is no violation, and nothing is proven either.
       if (!got.equals(want) && !(got.equals("nothing") && row.good())) {
         wrong.add(
@@ -93,10 +94,23 @@ final class CorporaTest {
     assertThat(counts).doesNotContain(0);
   }
 
-  private static String word(ImportedCheck check) {
-    if (check.property().equals(Meaning.ISOLATION)) {
-      return "isolation";
+  private static ImportedCheck check(Imported imported, Map<String, String> params) {
+    return ImportedCheck.of(
+        imported, params, () -> new Budget(Duration.ofSeconds(10), 1_000_000_000));
+  }
+
+  /** The strongest of AWDIT's three levels that holds. */
+  private static String strongest(Imported imported) {
+    for (String level : List.of("causal consistency", "read atomic", "read committed")) {
+      String ours = level.replace("read committed", "monotonic atomic view");
+      if (check(imported, Map.of("level", ours)).verdict() instanceof Verdict.Valid) {
+        return level;
+      }
     }
+    return "none";
+  }
+
+  private static String word(ImportedCheck check) {
     return switch (check.verdict()) {
       case Verdict.Valid v -> "valid";
       case Verdict.Invalid i -> "invalid";

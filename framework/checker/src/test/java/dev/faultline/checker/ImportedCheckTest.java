@@ -243,6 +243,6 @@ class ImportedCheckTest {
     assertThat(judged(write + "3 read [[:r 11 nil]] => [[:r 11 1]]", null, model))
         .isEqualTo("valid");
     assertThat(judged(write + "3 read [[:r 11 nil]]", null, model)).isEqualTo("invalid");
-    assertThat(judged(write + "3 read [[:r 11 nil]] => [[:r 11 1]]")).isEqualTo("unknown");
+    assertThat(judged(write + "3 read [[:r 11 nil]] => [[:r 11 1]]")).isEqualTo("valid");
   }
 }

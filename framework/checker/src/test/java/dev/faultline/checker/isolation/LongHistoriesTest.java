@@ -1,0 +1,84 @@
+package dev.faultline.checker.isolation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checkers;
+import dev.faultline.checker.Verdict;
+import dev.faultline.history.History;
+import dev.faultline.history.Outcome;
+import dev.faultline.history.TransactionTable;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Histories that are too long for the oracle. */
+final class LongHistoriesTest {
+  private static Verdict check(History history, String level, Budget budget) {
+    return Checkers.create("isolation", Map.of("level", level, "verify", true))
+        .check(history, budget);
+  }
+
+  /** A valid verdict is replayed, and an invalid one is unknown unless it is proven again. */
+  @Test
+  void aSnapshotStoreHasItsLevelAndOnlySometimesMore() {
+    IsolationLevel own = IsolationLevel.of("strong-session-snapshot-isolation");
+    int skewed = 0;
+    for (int seed = 0; seed < 100; seed++) {
+      History history =
+          new SnapshotStore(120, 2 + seed % 17, 5 + seed, 4, seed % 7, seed % 3 == 0).history(seed);
+      for (IsolationLevel level : IsolationLevel.ALL) {
+        if (own.implies(level)) {
+          assertThat(check(history, level.id(), Budget.standard()))
+              .as("%s, seed %d", level, seed)
+              .isInstanceOf(Verdict.Valid.class);
+        }
+      }
+      Verdict verdict = check(history, "strong-session-serializable", Budget.standard());
+      assertThat(verdict).as("seed %d", seed).isNotInstanceOf(Verdict.Unknown.class);
+      if (verdict instanceof Verdict.Invalid invalid) {
+        assertThat(invalid.clause()).startsWith("G2-item");
+        skewed++;
+      }
+    }
+    assertThat(skewed).isBetween(10, 85);
+  }
+
+  @Test
+  void causalConsistencyDoesNotDependOnTheMemoryForClocks() {
+    int broken = 0;
+    for (int seed = 0; seed < 200; seed++) {
+      History history = new SnapshotStore(60, 12, 200, 3, 2, true).history(seed);
+      Verdict narrow = check(history, "strong-causal", new Budget(Duration.ofMinutes(1), 1));
+      assertThat(narrow).hasSameClassAs(check(history, "strong-causal", Budget.standard()));
+      broken += narrow instanceof Verdict.Invalid ? 1 : 0;
+    }
+    assertThat(broken).isBetween(10, 190);
+  }
+
+  @Test
+  void aSearchThatIsCutShortIsUnknown() {
+    Budget none = Budget.standard();
+    none.cancel();
+    assertThat(check(new SnapshotStore(600, 9, 30, 4, 0, false).history(1), "serializable", none))
+        .isInstanceOfSatisfying(
+            Verdict.Unknown.class, unknown -> assertThat(unknown.remedy()).contains("--budget"));
+  }
+
+  @Test
+  void aLongCycleIsShownWhole() {
+    TransactionTable.Builder ring = new TransactionTable.Builder(false);
+    for (long t = 0; t < 300; t++) {
+      ring.read(t, null);
+      ring.write((t + 1) % 300, 1L);
+      ring.end(t, Outcome.OK, 0, 0);
+    }
+    assertThat(check(History.ofTransactions(ring.build()), "serializable", Budget.standard()))
+        .isInstanceOfSatisfying(
+            Verdict.Invalid.class,
+            invalid -> {
+              assertThat(invalid.witness().dependencies()).hasSize(300);
+              assertThat(invalid.witness().sentence()).hasSizeLessThan(300);
+            });
+  }
+}
