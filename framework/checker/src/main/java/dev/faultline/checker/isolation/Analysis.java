@@ -15,19 +15,19 @@ final class Analysis {
   /** Fewer transactions are decided at once at any level. */
   private static final int MANY = 500;
 
-  final Writes writes;
+  final WriteIndex writes;
   private final boolean verify;
   private @Nullable Reads reads;
   private @Nullable VersionChains chains;
   private @Nullable Analysis acknowledged;
   private int solvedPairs;
 
-  Analysis(Writes writes) {
+  Analysis(WriteIndex writes) {
     this(writes, false);
   }
 
   /** With {@code verify}, an order found for snapshot isolation or above is replayed. */
-  Analysis(Writes writes, boolean verify) {
+  Analysis(WriteIndex writes, boolean verify) {
     this.writes = writes;
     this.verify = verify;
   }
@@ -88,7 +88,7 @@ final class Analysis {
     }
     if (acknowledged == null) {
       acknowledged =
-          new Analysis(new Writes(Projection.reading(writes, t -> t != NONE && writes.ok(t))));
+          new Analysis(new WriteIndex(SubHistory.reading(writes, t -> t != NONE && writes.ok(t))));
     }
     return acknowledged;
   }

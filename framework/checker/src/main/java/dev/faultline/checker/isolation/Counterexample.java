@@ -113,7 +113,7 @@ final class Counterexample {
   }
 
   private Analysis part(Collection<Integer> transactions) {
-    return new Analysis(new Writes(Projection.onto(analysis.writes, sorted(transactions))));
+    return new Analysis(new WriteIndex(SubHistory.onto(analysis.writes, sorted(transactions))));
   }
 
   private static int[] sorted(Collection<Integer> transactions) {

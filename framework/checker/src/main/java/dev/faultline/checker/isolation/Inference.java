@@ -11,7 +11,7 @@ final class Inference {
   private Inference() {}
 
   /** The sentences for the level that an analysis has just checked. */
-  static List<String> of(Analysis analysis, IsolationLevel level, Writes recorded) {
+  static List<String> of(Analysis analysis, IsolationLevel level, WriteIndex recorded) {
     List<String> notes = new ArrayList<>();
     notes.add("A transaction of unknown outcome committed if one of its writes was read.");
     if (recorded.table.listCount() > 0) {

@@ -84,7 +84,7 @@ public final class IsolationChecker implements Checker {
             table.unsupported() + " is no read, write or append of a key",
             "record transactions as lists of [r key value], [w key value] and [append key value]");
       }
-      Writes writes = new Writes(initial == null ? table : Projection.withInitial(table, initial));
+      WriteIndex writes = new WriteIndex(initial == null ? table : SubHistory.withInitial(table, initial));
       if (writes.mixedKey() != NONE) {
         return unknown(
             "the key %s is used both as a register and as a list"
@@ -106,21 +106,21 @@ public final class IsolationChecker implements Checker {
   /** The check of one history. */
   private final class Check {
     private final History history;
-    private final Writes recorded;
+    private final WriteIndex recorded;
     private final Analysis analysis;
     private final Budget budget;
 
     /** The level, without real time if the history has none. */
     private final IsolationLevel judged;
 
-    Check(History history, Writes recorded, Budget budget) {
+    Check(History history, WriteIndex recorded, Budget budget) {
       this.history = history;
       this.recorded = recorded;
       this.budget = budget;
       analysis =
           new Analysis(
               isAmbiguous() || (ignoreUnwritten && recorded.garbage() != null)
-                  ? new Writes(Projection.reading(recorded, t -> t != NONE || !ignoreUnwritten))
+                  ? new WriteIndex(SubHistory.reading(recorded, t -> t != NONE || !ignoreUnwritten))
                   : recorded,
               verify);
       judged = canJudge(level) ? level : new IsolationLevel(level.base(), Precedence.SESSION);
@@ -188,7 +188,7 @@ public final class IsolationChecker implements Checker {
 
     private Verdict explain(IsolationLevel broken, Violation violation) {
       if (witness) {
-        return Explanation.of(history, analysis, broken, violation, budget);
+        return WitnessBuilder.of(history, analysis, broken, violation, budget);
       }
       return new Verdict.Invalid(
           violation.anomaly == null ? "cycle" : violation.anomaly.kind().clause,
@@ -220,7 +220,7 @@ public final class IsolationChecker implements Checker {
 
     /** The transactions that are ok; none if nothing was read, or nothing was written. */
     private long examined() {
-      Writes writes = analysis.writes;
+      WriteIndex writes = analysis.writes;
       Versions versions = analysis.reads().versions;
       long count = 0;
       for (int t = 0; t < writes.table.size(); t++) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ListOrder {
   private final Versions versions;
-  private final Writes writes;
+  private final WriteIndex writes;
   private final TransactionTable table;
 
   /** By key: its longest read, and the transaction of that. */

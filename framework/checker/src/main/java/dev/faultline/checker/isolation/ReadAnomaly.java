@@ -47,11 +47,11 @@ record ReadAnomaly(Kind kind, int reader, int read, int value, int other) {
   }
 
   /** With the reader, the writers of both values, and one more transaction or {@code NONE}. */
-  Violation violation(Writes writes, int also) {
+  Violation violation(WriteIndex writes, int also) {
     return new Violation(this, reader, writes.writer(value), writes.writer(other), also);
   }
 
-  String sentence(Writes writes, IntFunction<String> names) {
+  String sentence(WriteIndex writes, IntFunction<String> names) {
     TransactionTable table = writes.table;
     Object wrong = table.valueObject(value);
     return "%s: %s read %s, %s."

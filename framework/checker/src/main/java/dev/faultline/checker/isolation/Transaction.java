@@ -29,7 +29,7 @@ record Transaction(
    * @param f {@code r}, {@code w} or {@code append}
    */
   record Access(String f, @Nullable Object key, @Nullable Object value) {
-    static Access of(Writes writes, int op) {
+    static Access of(WriteIndex writes, int op) {
       TransactionTable table = writes.table;
       byte kind = table.kind(op);
       int value = table.value(op);
@@ -69,7 +69,7 @@ record Transaction(
     }
   }
 
-  static Transaction of(Writes writes, int t) {
+  static Transaction of(WriteIndex writes, int t) {
     TransactionTable table = writes.table;
     return new Transaction(
         table.session(t),

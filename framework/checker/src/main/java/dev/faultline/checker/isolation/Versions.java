@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * version of a key has the number of that key; the others follow in the order of their writers.
  */
 final class Versions {
-  final Writes writes;
+  final WriteIndex writes;
   final TransactionTable table;
   private final int[] starts;
   private final int[] keys;
@@ -28,7 +28,7 @@ final class Versions {
   private int count;
   private int @Nullable [] schedule;
 
-  Versions(Writes writes) {
+  Versions(WriteIndex writes) {
     this.writes = writes;
     table = writes.table;
     starts = new int[table.size() + 1];

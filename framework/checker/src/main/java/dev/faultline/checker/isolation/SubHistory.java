@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * Parts of a history. A part has every level that the whole has, so a violation in a part is one of
  * the whole.
  */
-final class Projection {
-  private Projection() {}
+final class SubHistory {
+  private SubHistory() {}
 
   /** Some transactions, given in order, without what they read from the others. */
-  static TransactionTable onto(Writes writes, int[] transactions) {
+  static TransactionTable onto(WriteIndex writes, int[] transactions) {
     return of(
         writes,
         transactions,
@@ -34,11 +34,11 @@ final class Projection {
    *
    * @param writers whose values are kept in reads; {@code NONE} stands for nobody's
    */
-  static TransactionTable reading(Writes writes, IntPredicate writers) {
+  static TransactionTable reading(WriteIndex writes, IntPredicate writers) {
     return of(writes, IntStream.range(0, writes.table.size()).toArray(), writers);
   }
 
-  private static TransactionTable of(Writes writes, int[] transactions, IntPredicate writers) {
+  private static TransactionTable of(WriteIndex writes, int[] transactions, IntPredicate writers) {
     TransactionTable table = writes.table;
     TransactionTable.Builder part = new TransactionTable.Builder(table.timed());
     for (int t : transactions) {
@@ -81,7 +81,7 @@ final class Projection {
   }
 
   private static void copy(
-      Writes writes, int op, IntPredicate writers, TransactionTable.Builder part) {
+      WriteIndex writes, int op, IntPredicate writers, TransactionTable.Builder part) {
     TransactionTable table = writes.table;
     int key = table.key(op);
     int value = table.value(op);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * committed only if a value of it was read: leaving out a transaction that nobody saw never breaks
  * a level.
  */
-final class Writes {
+final class WriteIndex {
   private static final int REGISTER = 1;
   private static final int LIST = 2;
   private static final int ERASED = 4;
@@ -35,7 +35,7 @@ final class Writes {
   private int ambiguousRead = NONE;
   private @Nullable Violation garbage;
 
-  Writes(TransactionTable table) {
+  WriteIndex(TransactionTable table) {
     this.table = table;
     writers = IntList.none(table.valueCount());
     uses = new byte[table.keyCount()];

@@ -20,17 +20,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Puts a counterexample into words, after other code has confirmed it. */
-final class Explanation {
+final class WitnessBuilder {
   private static final int ORACLE_TRANSACTIONS = 6;
   private static final int ORACLE_MICRO_OPERATIONS = 2000;
 
   private final History history;
   private final Analysis analysis;
-  private final Writes writes;
+  private final WriteIndex writes;
   private final int[] numbers;
   private final List<Transaction> transactions;
 
-  private Explanation(History history, Analysis analysis, int[] numbers) {
+  private WitnessBuilder(History history, Analysis analysis, int[] numbers) {
     this.history = history;
     this.analysis = analysis;
     this.writes = analysis.writes;
@@ -49,7 +49,7 @@ final class Explanation {
     try {
       Counterexample example = new Counterexample(analysis, level, violation, budget);
       found = example.transactions();
-      Explanation words = new Explanation(history, analysis.judgedAt(level.base()), found);
+      WitnessBuilder words = new WitnessBuilder(history, analysis.judgedAt(level.base()), found);
       ReadAnomaly anomaly = violation.anomaly;
       Analysis part = example.part();
       if (anomaly != null) {
@@ -76,7 +76,7 @@ final class Explanation {
           "cycle",
           new Witness(
               sentence.formatted(level, spent.what()),
-              new Explanation(history, analysis, some).steps(key -> true)));
+              new WitnessBuilder(history, analysis, some).steps(key -> true)));
     }
   }
 
@@ -91,11 +91,11 @@ final class Explanation {
   }
 
   private Verdict read(
-      ReadAnomaly anomaly, Writes of, IntFunction<String> names, IsolationLevel level) {
-    TransactionTable part = Projection.onto(writes, numbers);
+      ReadAnomaly anomaly, WriteIndex of, IntFunction<String> names, IsolationLevel level) {
+    TransactionTable part = SubHistory.onto(writes, numbers);
     if (part.size() <= ORACLE_TRANSACTIONS
         && part.microOperationCount() <= ORACLE_MICRO_OPERATIONS
-        && new Writes(part).distinct()
+        && new WriteIndex(part).distinct()
         && IsolationOracle.holds(History.ofTransactions(part).operations(), "read-committed")) {
       return unconfirmed(level);
     }
