@@ -50,6 +50,10 @@ class NodeLintTest {
           "Numbers.java",
               "values' hashes say where they are kept, and nothing is read in that order",
           "Async.java", "joins what is done",
+          "IntColumn.java", "shares an empty array",
+          "ListTrie.java", "shares an empty array",
+          "LongIds.java", "shares empty arrays",
+          "LongIntMap.java", "shares an empty array",
           "FaultKinds.java", "a sorted map that nothing changes");
 
   @Test

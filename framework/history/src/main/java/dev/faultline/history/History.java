@@ -72,12 +72,7 @@ public final class History {
     return new History(null, operations);
   }
 
-  /**
-   * The history of a table: an operation {@code txn} for each transaction, with its session as
-   * process. Without times all operations overlap, those of one process too, so that its entries
-   * cannot be paired again.
-   */
-  public static History ofTransactions(TransactionTable table) {
+  static History ofTransactions(TransactionTable table) {
     return new History(null, new TransactionOperations(table));
   }
 

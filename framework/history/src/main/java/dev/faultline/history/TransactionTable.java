@@ -35,7 +35,7 @@ public final class TransactionTable {
 
   static final int TAG = (1 << TAG_BITS) - 1;
 
-  private static final Outcome[] OUTCOMES = Outcome.values();
+  private static final List<Outcome> OUTCOMES = List.of(Outcome.values());
 
   private final Atoms atoms;
   private final LongIds sessionIds;
@@ -119,6 +119,15 @@ public final class TransactionTable {
     return history.transactions();
   }
 
+  /**
+   * The history of this table: an operation {@code txn} for each transaction, with its session as
+   * process. Without times all operations overlap, those of one process too, so that its entries
+   * cannot be paired again.
+   */
+  public History history() {
+    return History.ofTransactions(this);
+  }
+
   /** How many transactions there are. */
   public int size() {
     return sessions.length;
@@ -166,7 +175,7 @@ public final class TransactionTable {
 
   /** How a transaction ended. Its reads mean something only if that is {@code OK}. */
   public Outcome outcome(int transaction) {
-    return OUTCOMES[sessions[transaction] & TAG];
+    return OUTCOMES.get(sessions[transaction] & TAG);
   }
 
   /** {@link Operation#invoked}; unless the table is {@link #timed}, all transactions overlap. */

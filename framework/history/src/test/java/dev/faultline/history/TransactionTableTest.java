@@ -61,7 +61,7 @@ class TransactionTableTest {
   }
 
   private static List<?> outputs(TransactionTable table) {
-    return History.ofTransactions(table).operations().stream().map(Operation::output).toList();
+    return table.history().operations().stream().map(Operation::output).toList();
   }
 
   @Test
@@ -93,6 +93,6 @@ class TransactionTableTest {
     builder.end(0, Outcome.OK, 0, 0);
     TransactionTable table = builder.build();
     assertThat(table.value(1)).isEqualTo(table.value(0));
-    assertThat(TransactionTable.of(History.ofTransactions(table))).isSameAs(table);
+    assertThat(TransactionTable.of(table.history())).isSameAs(table);
   }
 }

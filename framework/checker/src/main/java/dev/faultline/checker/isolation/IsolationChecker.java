@@ -44,7 +44,10 @@ public final class IsolationChecker implements Checker {
     params.only(Set.of("level", "init", "unwritten", "witness", "verify"));
     JsonView named = params.find("level");
     level = named == null ? IsolationLevel.STRICT_SERIALIZABLE : IsolationLevel.of(named.string());
-    property = named == null ? PROPERTY : new Property(PROPERTY.id(), "transactions have the isolation level " + level);
+    property =
+        named == null
+            ? PROPERTY
+            : new Property(PROPERTY.id(), "transactions have the isolation level " + level);
     Object init = params.map().get("init");
     initial = init instanceof Integer small ? (Object) small.longValue() : init;
     JsonView unwritten = params.find("unwritten");
@@ -84,7 +87,8 @@ public final class IsolationChecker implements Checker {
             table.unsupported() + " is no read, write or append of a key",
             "record transactions as lists of [r key value], [w key value] and [append key value]");
       }
-      WriteIndex writes = new WriteIndex(initial == null ? table : SubHistory.withInitial(table, initial));
+      WriteIndex writes =
+          new WriteIndex(initial == null ? table : SubHistory.withInitial(table, initial));
       if (writes.mixedKey() != NONE) {
         return unknown(
             "the key %s is used both as a register and as a list"
@@ -93,9 +97,7 @@ public final class IsolationChecker implements Checker {
       }
       return new Check(history, writes, budget).result(others);
     } catch (OutOfMemoryError full) {
-      return unknown(
-          "the heap is full",
-          "give the JVM more (JAVA_TOOL_OPTIONS=-Xmx4g)");
+      return unknown("the heap is full", "give the JVM more (JAVA_TOOL_OPTIONS=-Xmx4g)");
     }
   }
 

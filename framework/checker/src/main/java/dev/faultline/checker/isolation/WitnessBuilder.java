@@ -96,7 +96,7 @@ final class WitnessBuilder {
     if (part.size() <= ORACLE_TRANSACTIONS
         && part.microOperationCount() <= ORACLE_MICRO_OPERATIONS
         && new WriteIndex(part).distinct()
-        && IsolationOracle.holds(History.ofTransactions(part).operations(), "read-committed")) {
+        && IsolationOracle.holds(part.history().operations(), "read-committed")) {
       return unconfirmed(level);
     }
     Object key = Access.of(of, anomaly.read()).key();

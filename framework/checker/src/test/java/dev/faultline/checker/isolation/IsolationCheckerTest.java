@@ -42,7 +42,7 @@ final class IsolationCheckerTest {
       table.end(session, outcome, now, outcome == Outcome.INFO ? Operation.NEVER : now + 1);
       now += 2;
     }
-    return History.ofTransactions(table.build());
+    return table.build().history();
   }
 
   private static Verdict check(String text, Map<String, Object> params) {

@@ -73,7 +73,7 @@ final class LongHistoriesTest {
       ring.write((t + 1) % 300, 1L);
       ring.end(t, Outcome.OK, 0, 0);
     }
-    assertThat(check(History.ofTransactions(ring.build()), "serializable", Budget.standard()))
+    assertThat(check(ring.build().history(), "serializable", Budget.standard()))
         .isInstanceOfSatisfying(
             Verdict.Invalid.class,
             invalid -> {

@@ -36,6 +36,6 @@ record SnapshotStore(int transactions, int sessions, int keys, int length, int l
       lastCommits[session] = now;
       table.end(session, Outcome.OK, 2 * now, 2 * now + 1);
     }
-    return History.ofTransactions(table.build());
+    return table.build().history();
   }
 }

@@ -190,7 +190,7 @@ public final class Formats {
   }
 
   private static Imported sessions(Format format, TransactionTable table, List<Omission> omitted) {
-    return new Imported(History.ofTransactions(table), Guess.sessions(format), null, omitted);
+    return new Imported(table.history(), Guess.sessions(format), null, omitted);
   }
 
   private static Imported imported(OperationTable operations, Meaning meaning) {

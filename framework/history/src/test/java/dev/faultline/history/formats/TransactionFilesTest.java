@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.history.History;
 import dev.faultline.history.HistoryException;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -39,7 +38,7 @@ class TransactionFilesTest {
   /** The session, outcome and micro-operations of each transaction in the table. */
   static List<String> rows(Imported read) {
     TransactionTable table = table(read);
-    return History.ofTransactions(table).operations().stream()
+    return table.history().operations().stream()
         .map(op ->
             table.session(op.id())
                 + " "
