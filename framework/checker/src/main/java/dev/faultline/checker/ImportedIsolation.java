@@ -10,6 +10,7 @@ import dev.faultline.history.formats.Meaning;
 import dev.faultline.json.JsonView;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,9 @@ final class ImportedIsolation {
       return new ImportedCheck(history, Meaning.ISOLATION, params, nothing, notes, true, null);
     }
     if (!result.holding().isEmpty()) {
-      notes.add("These levels hold: " + names(result.holding()) + ".");
+      Map<IsolationLevel.Base, IsolationLevel> byBase = new EnumMap<>(IsolationLevel.Base.class);
+      result.holding().forEach(holding -> byBase.put(holding.base(), holding));
+      notes.add("These levels hold: " + names(List.copyOf(byBase.values())) + ".");
     }
     return new ImportedCheck(
         history, Meaning.ISOLATION, params, result.verdict(), notes, false, remark(result));

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Judges a history in any format by what it means. */
 final class HistoryCheck {
+  private static final int NOTE_WIDTH = 65;
   private static final String VERIFIED = "verified: the order that was found, by other code";
 
   private final Path file;
@@ -129,7 +130,7 @@ final class HistoryCheck {
       case Verdict.Unknown u -> out.append(": ").append(u.reason()).append("; ").append(u.remedy());
       case Verdict.Invalid i -> out.append(": ").append(i.witness().sentence());
     }
-    if (check.remark() != null) {
+    if (check.remark() != null && !(isolation && asked.explain())) {
       out.append(
           verdict instanceof Verdict.Valid ? ": " + check.remark() : " (" + check.remark() + ")");
     }
@@ -148,13 +149,26 @@ final class HistoryCheck {
     if (check.verdict() instanceof Verdict.Invalid i) {
       out.append('\n').append(Verdicts.steps(i.witness())).append('\n');
     }
-    out.append("  read as    ").append(read.meaning().format().summary()).append('\n');
-    String title = "  that is    ";
-    for (String note : check.notes()) {
-      out.append(title).append(TerminalText.text(note)).append('\n');
-      title = "             ";
+    boolean isolation = check.property().equals(Meaning.ISOLATION);
+    String remark = check.remark();
+    if (isolation && remark != null) {
+      section(out, "levels", wrapped(List.of(remark.split("; ", -1))));
     }
+    section(out, "read as", List.of(read.meaning().format().summary()));
+    section(out, "that is", isolation ? wrapped(check.notes()) : check.notes());
     return out.toString();
+  }
+
+  private static List<String> wrapped(List<String> sentences) {
+    return sentences.stream()
+        .flatMap(sentence -> String.join("\n  ", Table.wrap(sentence, NOTE_WIDTH)).lines())
+        .toList();
+  }
+
+  private static void section(StringBuilder out, String title, List<String> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      out.append("  %-11s%s\n".formatted(i == 0 ? title : "", TerminalText.text(lines.get(i))));
+    }
   }
 
   private Map<String, @Nullable Object> data(
