@@ -60,6 +60,11 @@ final class TransactionLoader {
   }
 
   private void add(@Nullable Object object, @Nullable Object part, boolean reads) {
+    if (part instanceof List<?> two && two.size() == 2 && "r".equals(two.get(0))) {
+      // Elle takes [:r key] for a read of nil.
+      add(object, Arrays.asList("r", two.get(1), null), reads);
+      return;
+    }
     if (!(part instanceof List<?> three) || three.size() != 3) {
       unsupported(part);
       return;

@@ -13,9 +13,9 @@ final class MicroOperations {
   private MicroOperations() {}
 
   static boolean isOne(@Nullable Object part) {
-    return part instanceof List<?> three
-        && three.size() == 3
-        && three.get(0) instanceof String function
+    return part instanceof List<?> words
+        && (words.size() == 3 || (words.size() == 2 && "r".equals(words.get(0))))
+        && words.get(0) instanceof String function
         && FUNCTIONS.contains(function);
   }
 

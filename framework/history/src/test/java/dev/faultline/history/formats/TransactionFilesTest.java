@@ -189,6 +189,13 @@ class TransactionFilesTest {
   }
 
   @Test
+  void aReadWithoutAValueHasReadNil() throws IOException {
+    Imported read = read("{:process 0, :type :ok, :value [[:r :x] [:w :x 1]]}");
+    assertThat(read.meaning().property()).isEqualTo(Meaning.ISOLATION);
+    assertThat(rows(read)).containsExactly("0 OK [[r x null] [w x 1]]");
+  }
+
+  @Test
   void whatIsNoTransactionIsNamed() throws IOException {
     String first = "0 :invoke :txn [[:w 1 1]]";
     assertThat(table(read(first)).unsupported()).isNull();
