@@ -81,14 +81,15 @@ need_java() {
     "any: https://adoptium.net) or set JAVA_HOME"
 }
 
-# Sets `classpath` to all jars of a directory. Ours are first: what a node process needs is then found without
-# opening a system's client library.
+# Sets `classpath` to all jars of a directory. Java opens them in order until it finds a class. So picocli, which
+# no AOT cache holds, is first; then ours, so that a node process opens no client library of a system.
 find_jars() {
   classpath=
   for jar in "$1"/faultline-*.jar; do classpath=${classpath:+$classpath:}$jar; done
   for jar in "$1"/*.jar; do
     case ${jar##*/} in
       faultline-*) ;;
+      picocli-*) classpath=$jar:$classpath ;;
       *) classpath=$classpath:$jar ;;
     esac
   done

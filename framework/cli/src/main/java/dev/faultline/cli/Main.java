@@ -28,7 +28,10 @@ public final class Main {
     if (code != Interruption.EXIT) {
       Training.follow();
     }
-    System.exit(code);
+    // System.exit opens every jar in search of a logger. The last thread can do without it.
+    if (code != 0 || Thread.activeCount() > 1) {
+      System.exit(code);
+    }
   }
 
   /** Runs one command; its exit code. Never throws. */
