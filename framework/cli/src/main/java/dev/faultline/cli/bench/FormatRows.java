@@ -54,7 +54,7 @@ final class FormatRows {
     long from = System.nanoTime();
     for (String line : Files.readAllLines(folder.resolve("MANIFEST.tsv"))) {
       String[] row = line.split("\t", -1);
-      List<PublishedVerdict> published = PublishedVerdict.parse(row[7]);
+      List<PublishedVerdict> published = PublishedVerdict.parse(row[4], row[7]);
       List<String> differing = new ArrayList<>();
       for (PublishedVerdict verdict : published) {
         String word = judge(folder.resolve(row[0]), verdict.params());
