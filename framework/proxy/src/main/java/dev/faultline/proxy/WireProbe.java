@@ -35,7 +35,7 @@ public final class WireProbe {
   private static final int LEAST = 32;
 
   /** More than an answer has, so that only a request can be as long. */
-  private static final int LARGE = 1_000;
+  private static final int LARGE = 800;
 
   private static final Duration COUNTED = Duration.ofMillis(200);
 
