@@ -3,7 +3,7 @@ package dev.faultline.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,10 @@ final class ServiceObjectsTest {
 
   @Test
   void transactionsThatSeeNoWritesHaveWriteSkew() {
-    Transactions blind = steps -> Arrays.<@Nullable Long>asList(null, null);
+    Transactions blind =
+        steps ->
+            Collections.<@Nullable Long>nCopies(
+                (int) steps.stream().filter(Transactions.Read.class::isInstance).count(), null);
     try (ObjectServer server = new ObjectServer(false)) {
       Faultline.service(server.service())
           .registerTransactions(node -> blind)
