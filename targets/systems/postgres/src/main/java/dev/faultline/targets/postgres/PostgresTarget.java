@@ -29,7 +29,11 @@ public final class PostgresTarget extends SystemTarget {
   private static final String THINK_TIME = "think-time";
   private static final Duration LONGEST_THINK_TIME = Duration.ofMillis(200);
 
-  /** Copies the image's empty cluster at the first start; the arguments go to the server. */
+  /**
+   * Copies the image's empty cluster at the first start; the arguments go to the server. SIGTERM
+   * becomes SIGINT, the fast shutdown, since the server would otherwise wait for its clients to
+   * leave.
+   */
   private static final String START =
       """
       set -e
@@ -39,7 +43,9 @@ public final class PostgresTarget extends SystemTarget {
         if mountpoint -q "$PGDATA/.."; then sync -f "$PGDATA"; fi
       fi
       rm -f "$PGDATA/postmaster.pid"
-      exec setpriv --reuid=postgres --regid=postgres --init-groups postgres "$@"
+      setpriv --reuid=postgres --regid=postgres --init-groups postgres "$@" &
+      trap 'kill -INT $!' TERM
+      wait $! || wait $!
       """;
 
   private static final List<String> COMMAND =

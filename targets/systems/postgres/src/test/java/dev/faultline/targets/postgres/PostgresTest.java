@@ -20,10 +20,12 @@ class PostgresTest {
 
   @Test
   void onlySerializableIsFreeOfLostUpdatesAndWriteSkew() {
-    String kill =
+    String faults =
         """
         {"faults": [
-          {"id": "f1", "do": "kill", "node": "p1", "from": {"at": "2s"}, "for": "500ms"}]}
+          {"id": "f1", "do": "link", "source": "c1", "target": "p1", "latency": "50ms",
+           "from": {"at": "500ms"}, "for": "2s"},
+          {"id": "f2", "do": "kill", "node": "p1", "from": {"at": "4s"}, "for": "500ms"}]}
         """;
     SystemRun.atOnce(
         () ->
@@ -35,6 +37,6 @@ class PostgresTest {
             run("write-skew", "repeatable-read")
                 .with("level", "serializable")
                 .breaksInTime("write-skew", "isolation"),
-        () -> run("txn-list-append", "serializable").plan(kill).holds("serializable"));
+        () -> run("txn-list-append", "serializable").plan(faults).lasting(6).holds("serializable"));
   }
 }
