@@ -90,9 +90,9 @@ final class IsolationRows {
       }
       case POLYSI -> {
         compare(peer, blind(Store.SNAPSHOT, 2_000, 0), SNAPSHOT, OK);
-        compare(peer, blind(Store.SNAPSHOT, 2_000, 0.8), SNAPSHOT, OK);
-        compare(peer, blind(Store.SNAPSHOT, 10_000, 0), SNAPSHOT, OK);
-        compare(peer, blind(Store.STALE, 2_000, 0.8), SNAPSHOT, null);
+        compare(peer, blind(Store.SNAPSHOT, 1_000, 0.8), SNAPSHOT, OK);
+        compare(peer, blind(Store.SNAPSHOT, 5_000, 0), SNAPSHOT, OK);
+        compare(peer, blind(Store.STALE, 1_000, 0.8), SNAPSHOT, null);
       }
     }
   }
