@@ -45,7 +45,7 @@ final class IsolationRows {
         generated(peer);
         for (IsolationCase subject : given) {
           if (subject.peer() == peer) {
-            new IsolationComparison(room, subject).measure();
+            new PeerComparison(room, subject).measure();
           }
         }
       }
@@ -127,7 +127,7 @@ final class IsolationRows {
     TransactionShape shape = source.shape();
     IsolationCase subject =
         new IsolationCase(peer, shape.title(), file(source), shape.lists(), level, expected);
-    new IsolationComparison(room, subject).measure();
+    new PeerComparison(room, subject).measure();
   }
 
   /** In a warm JVM, since the start of a command would hide growth between the smaller sizes. */

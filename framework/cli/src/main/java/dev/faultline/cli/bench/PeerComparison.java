@@ -9,7 +9,7 @@ import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 
 /** Measures Faultline and a peer on one file, compares their verdicts, and grades the ratios. */
-final class IsolationComparison {
+final class PeerComparison {
   private static final int MOST_RUNS = 7;
 
   /** A program is not run again once its runs have taken so long. */
@@ -23,7 +23,7 @@ final class IsolationComparison {
   private final List<ProcessRun> ours = new ArrayList<>();
   private final List<ProcessRun> theirs = new ArrayList<>();
 
-  IsolationComparison(BenchContext room, IsolationCase subject) {
+  PeerComparison(BenchContext room, IsolationCase subject) {
     this.room = room;
     this.subject = subject;
     this.peer = subject.peer();
