@@ -69,6 +69,9 @@ public final class TransactionTable {
     heads = from.heads.drain();
     values = from.values.drain();
     starts = from.fragments.join(heads, values);
+    if (from.interleaved) {
+      Interleaving.apply(sessionIds.size(), sessions, starts, heads, values);
+    }
     prefixes = from.lists.prefixes();
     lasts = from.lists.lasts();
     if (from.zeroIsInitial) {
@@ -247,6 +250,9 @@ public final class TransactionTable {
 
   /** Takes the micro-operations of a transaction, then its {@link #end}, then those of the next. */
   public static final class Builder {
+    /** A table of up to so many micro-operations is checked as fast in any order. */
+    private static final int SMALL = 1 << 18;
+
     final Atoms atoms = new Atoms();
     final ListTrie lists = new ListTrie();
     private final LongIds sessionIds = new LongIds();
@@ -258,6 +264,7 @@ public final class TransactionTable {
     private final boolean timed;
     private long[] times = {};
     private boolean zeroIsInitial;
+    private boolean interleaved;
     private @Nullable String unsupported;
 
     public Builder(boolean timed) {
@@ -335,6 +342,12 @@ public final class TransactionTable {
           sessionIds.id(session), atoms.code(name), sessions.size(), heads.size())) {
         end(session, Outcome.OK, 0, 0);
       }
+    }
+
+    /** As {@link #build}, but a large table without times keeps only the order within sessions. */
+    public TransactionTable buildInAnyOrder() {
+      interleaved = !timed && heads.size() > SMALL;
+      return build();
     }
 
     /** The table; the builder must not be used afterwards. */

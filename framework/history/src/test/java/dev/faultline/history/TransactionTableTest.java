@@ -95,4 +95,29 @@ class TransactionTableTest {
     assertThat(table.value(1)).isEqualTo(table.value(0));
     assertThat(TransactionTable.of(table.history())).isSameAs(table);
   }
+
+  @Test
+  void sessionsOfALargeTableTakeTurnsAndKeepTheirOrder() {
+    int[] lengths = {100_000, 7, 50_000};
+    TransactionTable.Builder builder = new TransactionTable.Builder(false);
+    for (int session = 0; session < lengths.length; session++) {
+      for (int i = 0; i < lengths[session]; i++) {
+        for (int op = 0; op <= i % 3; op++) {
+          builder.register(true, session, i);
+        }
+        builder.end(session, i % 5 == 0 ? Outcome.FAIL : Outcome.OK, 0, 0);
+      }
+    }
+    TransactionTable table = builder.buildInAnyOrder();
+    assertThat(table.session(1)).isEqualTo(1);
+    int[] seen = new int[lengths.length];
+    for (int t = 0; t < table.size(); t++) {
+      int i = seen[table.session(t)]++;
+      assertThat(table.end(t) - table.start(t)).isEqualTo(1 + i % 3);
+      assertThat(table.key(table.start(t))).isEqualTo(table.session(t));
+      assertThat(table.valueObject(table.value(table.end(t) - 1))).isEqualTo((long) i);
+      assertThat(table.outcome(t) == Outcome.FAIL).isEqualTo(i % 5 == 0);
+    }
+    assertThat(seen).isEqualTo(lengths);
+  }
 }

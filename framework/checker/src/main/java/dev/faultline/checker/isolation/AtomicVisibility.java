@@ -115,19 +115,24 @@ final class AtomicVisibility {
     }
   }
 
+  /** Goes through as many sessions at once as linear memory allows, which saves cache misses. */
   private void addSessions() {
-    Groups sessions = new Groups(table.sessionCount(), table.size(), table::session, t -> t);
-    int[] lastWriters = IntList.none(table.keyCount());
+    int keys = Math.max(1, table.keyCount());
+    int width = Math.max(1, Math.min(table.sessionCount(), table.size() / keys));
+    Groups sessions =
+        new Groups(table.sessionCount(), table.size(), t -> table.session(t) / width, t -> t);
+    int[] lastWriters = IntList.none(width * keys);
     for (int place = 0; place < table.size(); place++) {
       int t = sessions.get(place);
+      int row = (table.session(t) % width) * keys;
       for (int read = reads.start(t); read < reads.end(t); read++) {
-        int writer = lastWriters[versions.key(reads.version(read))];
+        int writer = lastWriters[row + versions.key(reads.version(read))];
         if (writer != NONE && table.session(writer) == table.session(t)) {
           order.require(writer, reads.version(read), t);
         }
       }
       for (int v = versions.start(t); v < versions.end(t) && versions.writes.ok(t); v++) {
-        lastWriters[versions.key(v)] = t;
+        lastWriters[row + versions.key(v)] = t;
       }
     }
   }

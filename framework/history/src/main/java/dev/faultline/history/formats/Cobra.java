@@ -62,7 +62,7 @@ final class Cobra {
         }
       }
     }
-    return reader.table.build();
+    return reader.table.buildInAnyOrder();
   }
 
   /** Reads up to the end of the next transaction that has one. */

@@ -31,7 +31,7 @@ final class Dbcop {
     Dbcop reader = new Dbcop(new BinaryInput(name, in, ByteOrder.LITTLE_ENDIAN), until);
     reader.header();
     reader.sessions();
-    return reader.table.build();
+    return reader.table.buildInAnyOrder();
   }
 
   private void header() throws IOException {

@@ -42,7 +42,7 @@ final class SessionText {
       }
     }
     endFragment();
-    return table.build();
+    return table.buildInAnyOrder();
   }
 
   /** Takes a line without blanks, signs and long numbers; false if it is another. */
@@ -127,7 +127,7 @@ final class SessionText {
       }
     }
     commit();
-    return table.build();
+    return table.buildInAnyOrder();
   }
 
   private void awditLine() {
