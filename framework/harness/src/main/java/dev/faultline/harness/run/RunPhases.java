@@ -243,8 +243,9 @@ final class RunPhases implements Environment.NodeEvents {
             .thenRun(() -> {
               phase("final");
               long from = wanted == null ? healing : scheduler.now();
-              Generator reads =
-                  Substitutes.of(asked.finalGenerator(plan, drive.invocations()), clients, lost);
+              long invoked = drive.invocations();
+              Supplier<Generator> reads =
+                  () -> Substitutes.of(asked.finalGenerator(plan, invoked), clients, lost);
               readAll(drive, reads, from + plan.timing().recovery().toNanos(), finished);
             });
   }
@@ -287,10 +288,10 @@ final class RunPhases implements Environment.NodeEvents {
   }
 
   private void readAll(
-      ClientDriver drive, Generator reads, long bound, CompletableFuture<Void> finished) {
+      ClientDriver drive, Supplier<Generator> reads, long bound, CompletableFuture<Void> finished) {
     ClientDriver.Tally tally = drive.tally();
     drive.run(
-        reads,
+        reads.get(),
         () -> {
           if (tally.complete() || scheduler.now() >= bound) {
             for (Map<String, @Nullable Object> facts : latencies.facts()) {
