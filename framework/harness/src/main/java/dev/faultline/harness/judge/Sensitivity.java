@@ -46,6 +46,11 @@ public record Sensitivity(String property, String what, int planted, int caught)
    * count are passed over, and so are those whose checkers know no mistake.
    */
   public static Judgement of(RunSpec run, History history, Judgement judgement) {
+    return of(run, history, judgement, WITHIN);
+  }
+
+  /** The same, with this time for all mistakes together. */
+  public static Judgement of(RunSpec run, History history, Judgement judgement, Duration within) {
     if (judgement.status() != Status.VALID || history.entries().isEmpty()) {
       return judgement;
     }
@@ -56,7 +61,7 @@ public record Sensitivity(String property, String what, int planted, int caught)
     Map<String, Standing> standings =
         judgement.findings().stream()
             .collect(Collectors.toMap(Judgement.Finding::property, f -> f.standing(), (a, b) -> a));
-    Budget all = new Budget(WITHIN, Long.MAX_VALUE);
+    Budget all = new Budget(within, Long.MAX_VALUE);
     List<Sensitivity> measured = new ArrayList<>();
     for (CheckerSpec spec : run.checkers()) {
       Standing standing = standings.getOrDefault(spec.property(), Standing.OBSERVED);

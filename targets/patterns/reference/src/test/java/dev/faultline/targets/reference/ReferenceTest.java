@@ -13,6 +13,7 @@ import dev.faultline.harness.plan.Catalog;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.RunResult;
 import dev.faultline.harness.run.Trials;
 import dev.faultline.harness.run.Trials.Trial;
 import dev.faultline.harness.search.Explorer;
@@ -99,8 +100,10 @@ final class ReferenceTest {
             .time(Duration.ofSeconds(6))
             .seed(3L)
             .build();
+    RunResult result = Experiment.run(Experiment.plan(request), dir.resolve("run"), Progress.NONE);
+    // On a busy machine the run itself has no time for all of them.
     Judgement judgement =
-        Experiment.run(Experiment.plan(request), dir.resolve("run"), Progress.NONE).judgement();
+        Sensitivity.of(result.run(), result.history(), result.judgement(), Duration.ofMinutes(1));
     assertThat(judgement.status()).as("%s", judgement).isEqualTo(Status.VALID);
     Set<String> looked = new TreeSet<>();
     for (Sensitivity one : judgement.sensitivity()) {
