@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * cycle. The edges of that cycle are then the premises of the order.
  */
 final class CycleProof {
+  /** Among so many transactions, every pair of writes is tried at once. */
+  private static final int FEW = 16;
+
   private final Graph<Integer, Edge> graph = new DirectedPseudograph<>(null, null, false);
   private final List<KeyHistory> keys;
   private final Base base;
@@ -103,7 +106,10 @@ final class CycleProof {
   private List<Edge> refute() {
     while (true) {
       List<Edge> cycle = shortest(graph.edgeSet(), base);
-      List<Pair> open = cycle.isEmpty() ? openPairs() : List.of();
+      if (cycle.isEmpty() && graph.vertexSet().size() > FEW && orderByPaths(openPairs(false))) {
+        continue;
+      }
+      List<Pair> open = cycle.isEmpty() ? openPairs(true) : List.of();
       if (open.isEmpty()) {
         return cycle;
       }
@@ -129,14 +135,23 @@ final class CycleProof {
     }
   }
 
-  /** Both orders of each two writers that have none yet. */
-  private List<Pair> openPairs() {
+  /**
+   * Both orders of each two writers that have none yet.
+   *
+   * @param all if false, only what a long chain of updates needs: neighbours in the graph, and
+   *     versions that were read outside the chain
+   */
+  private List<Pair> openPairs(boolean all) {
     List<Pair> open = new ArrayList<>();
     for (KeyHistory key : keys) {
+      Set<Integer> read = key.onlyRead();
       for (int a : key.writers()) {
         budget.poll();
         for (int b : key.writers()) {
-          if (a != b && !ordered(key, a, b) && !ordered(key, b, a)) {
+          if (a != b
+              && (all || read.contains(b) || graph.containsEdge(b, a))
+              && !ordered(key, a, b)
+              && !ordered(key, b, a)) {
             open.add(new Pair(key, a, b));
           }
         }

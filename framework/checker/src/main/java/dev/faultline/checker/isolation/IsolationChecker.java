@@ -33,6 +33,9 @@ public final class IsolationChecker implements Checker {
   static final Property PROPERTY =
       new Property("isolation", "transactions have the isolation level that is asked for");
 
+  /** If the weakest level needs more transactions, the judged one may have a smaller witness. */
+  private static final int READABLE = 12;
+
   private final IsolationLevel level;
   private final Property property;
   private final @Nullable Object initial;
@@ -142,16 +145,17 @@ public final class IsolationChecker implements Checker {
         violation = analysis.check(judged, budget.rest(0.8));
       } catch (Budget.Spent spent) {
         // A stronger level may be easier to prove, and a weaker one easier to refute.
-        return surveyed(survey(others.isEmpty() ? IsolationLevel.ALL : others));
+        return surveyed(survey(others.isEmpty() ? IsolationLevel.ALL : others), null);
       }
       if (others.isEmpty()) {
         List<String> inference = inference();
         return IsolationResult.of(
-            violation == null ? unbroken(inference) : explain(judged, violation), inference);
+            violation == null ? unbroken(inference) : explain(judged, violation, budget),
+            inference);
       }
       Survey survey = survey(others);
       survey.add(judged, violation);
-      return surveyed(survey);
+      return surveyed(survey, violation);
     }
 
     private Survey survey(List<IsolationLevel> levels) {
@@ -162,7 +166,7 @@ public final class IsolationChecker implements Checker {
       return witness ? Inference.of(analysis, judged, recorded) : List.of();
     }
 
-    private IsolationResult surveyed(Survey survey) {
+    private IsolationResult surveyed(Survey survey, @Nullable Violation violation) {
       List<String> inference = inference();
       survey.complete(budget.rest(0.7));
       Verdict verdict =
@@ -174,7 +178,7 @@ public final class IsolationChecker implements Checker {
                   "raise --budget, or append to lists, whose reads show the order of writes");
       Map<IsolationLevel, String> anomalies = new LinkedHashMap<>();
       for (Map.Entry<IsolationLevel, Violation> broken : survey.weakestBroken().entrySet()) {
-        Verdict explained = explain(broken.getKey(), broken.getValue());
+        Verdict explained = explain(broken.getKey(), broken.getValue(), budget.rest(0.5));
         if (explained instanceof Verdict.Invalid invalid) {
           anomalies.put(broken.getKey(), invalid.clause());
         }
@@ -182,15 +186,23 @@ public final class IsolationChecker implements Checker {
           verdict = explained;
         }
       }
+      if (violation != null && size(verdict) > READABLE) {
+        Verdict own = explain(judged, violation, budget);
+        verdict = size(own) > 0 && size(own) < size(verdict) ? own : verdict;
+      }
       return isAmbiguous()
           ? IsolationResult.of(verdict, inference)
           : new IsolationResult(
               verdict, survey.holding(), survey.strongest(), anomalies, survey.open(), inference);
     }
 
-    private Verdict explain(IsolationLevel broken, Violation violation) {
+    private static int size(Verdict verdict) {
+      return verdict instanceof Verdict.Invalid invalid ? invalid.witness().steps().size() : 0;
+    }
+
+    private Verdict explain(IsolationLevel broken, Violation violation, Budget share) {
       if (witness) {
-        return WitnessBuilder.of(history, analysis, broken, violation, budget);
+        return WitnessBuilder.of(history, analysis, broken, violation, share);
       }
       return new Verdict.Invalid(
           violation.anomaly == null ? "cycle" : violation.anomaly.kind().clause,

@@ -69,6 +69,17 @@ final class KeyHistory {
     return lastWrites.keySet();
   }
 
+  /** The writers of values that a transaction read without writing the key. */
+  Set<Integer> onlyRead() {
+    Set<Integer> sources = new HashSet<>();
+    for (Use read : reads) {
+      if (!writers().contains(read.transaction)) {
+        shown(read).forEach(write -> sources.add(write.transaction));
+      }
+    }
+    return sources;
+  }
+
   private static boolean isList(Use read) {
     return read.access.value() instanceof List<?>;
   }
@@ -159,7 +170,9 @@ final class KeyHistory {
     List<Edge> edges = new ArrayList<>();
     edges.add(new Edge(first, second, Edge.Kind.WW, key, 0, reason));
     for (Use read : reads) {
-      if (read.transaction != second && !isList(read) && shown(read).contains(earlier)) {
+      if (read.transaction != second
+          && !isList(read)
+          && Objects.equals(read.access.value(), earlier.access.value())) {
         edges.add(miss(read, second));
         edges.getLast().premises.add(edges.getFirst());
       }

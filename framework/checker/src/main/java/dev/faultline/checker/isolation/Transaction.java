@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 record Transaction(
     int session, Outcome outcome, long invoked, long returned, List<Access> accesses) {
   private static final int LONGEST_VALUE = 40;
-  private static final int MOST_SHOWN = 6;
+  private static final int FEW = 6;
+  private static final int AT_EACH_END = 10;
 
   /**
    * A micro-operation.
@@ -97,13 +98,20 @@ record Transaction(
   /** Joins texts; if they are many, each run of those that are not to be shown becomes "…". */
   static String abridged(
       int count, IntPredicate shown, IntFunction<String> text, String separator) {
+    int[] places = IntStream.range(0, count).filter(i -> count <= FEW || shown.test(i)).toArray();
     List<String> parts = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      if (count <= MOST_SHOWN || shown.test(i)) {
-        parts.add(text.apply(i));
-      } else if (i == 0 || shown.test(i - 1)) {
-        parts.add("…");
+    int next = 0;
+    for (int i = 0; i < places.length; i++) {
+      if (i < AT_EACH_END || i >= places.length - AT_EACH_END) {
+        if (places[i] > next) {
+          parts.add("…");
+        }
+        parts.add(text.apply(places[i]));
+        next = places[i] + 1;
       }
+    }
+    if (next < count) {
+      parts.add("…");
     }
     return String.join(separator, parts);
   }

@@ -8,6 +8,7 @@ import dev.faultline.checker.Witness;
 import dev.faultline.checker.isolation.Transaction.Access;
 import dev.faultline.checker.oracle.IsolationOracle;
 import dev.faultline.history.History;
+import dev.faultline.history.Operation;
 import dev.faultline.history.TransactionTable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -166,16 +167,14 @@ final class WitnessBuilder {
             case FAIL -> "failed";
             case INFO -> "outcome unknown, but its write was read";
           };
-      Witness.Step step =
-          Witness.Step.of(
-              history.operations().get(numbers[place]),
-              Transaction.name(place) + ": " + text,
-              remark);
+      Operation op = history.operations().get(numbers[place]);
+      Witness.Step step = Witness.Step.of(op, Transaction.name(place) + ": " + text, remark);
+      // Transactions on the lane of one server would look like one session.
+      String lane = Objects.requireNonNullElse(op.client(), step.lane());
       steps.add(
           writes.table.timed()
-              ? step
-              : new Witness.Step(
-                  step.index(), 0, 0, step.lane(), step.text(), position(place, remark)));
+              ? new Witness.Step(step.index(), step.time(), step.until(), lane, step.text(), remark)
+              : new Witness.Step(step.index(), 0, 0, lane, step.text(), position(place, remark)));
     }
     return steps;
   }

@@ -148,6 +148,27 @@ final class IsolationCheckerTest {
   }
 
   @Test
+  void aLongChainOfUpdatesIsProven() {
+    String chain =
+        IntStream.range(1, 200)
+            .mapToObj(i -> "r x " + i + "; w x " + (i + 1))
+            .collect(Collectors.joining(" / "));
+    Verdict.Invalid found = invalid("w x 1 / " + chain + "; w y 1 / r x 1; r y 1", "serializable");
+    assertThat(found.clause()).isEqualTo("G-single");
+    assertThat(found.witness().cycle()).hasSize(2);
+  }
+
+  @Test
+  void longListsAreAbridged() {
+    String appends =
+        IntStream.range(0, 500).mapToObj(i -> "a x " + i).collect(Collectors.joining("; "));
+    String reads = "r x " + IntStream.range(0, 500).boxed().toList() + "; r y []";
+    assertThat(invalid(appends + "; a y 1 / " + reads, "serializable").witness().sentence())
+        .contains("9, …, 490")
+        .hasSizeLessThan(250);
+  }
+
+  @Test
   void keysMayHoldSomethingAtFirst() {
     assertThat(check("r x 0; w x 1 / r x 1", Map.of("init", 0))).isInstanceOf(Verdict.Valid.class);
     assertThat(check("w x 1 / r x 0", Map.of("init", 0))).isInstanceOf(Verdict.Invalid.class);
