@@ -107,9 +107,10 @@ final class ListOrder {
       while (table.prefix(other) != table.prefix(first)) {
         other = table.prefix(other);
       }
-      return new ReadAnomaly(
-              ReadAnomaly.Kind.INCOMPATIBLE, t, op, table.last(first), table.last(other))
-          .violation(writes, readers[key]);
+      return writes.violation(
+          new ReadAnomaly(
+              ReadAnomaly.Kind.INCOMPATIBLE, t, op, table.last(first), table.last(other)),
+          readers[key]);
     }
     longest[key] = op;
     readers[key] = t;
@@ -151,6 +152,6 @@ final class ListOrder {
   }
 
   private Violation anomaly(ReadAnomaly.Kind kind, int t, int op, int value, int other) {
-    return new ReadAnomaly(kind, t, op, value, other).violation(writes, NONE);
+    return writes.violation(new ReadAnomaly(kind, t, op, value, other), NONE);
   }
 }

@@ -27,11 +27,11 @@ final class PathWriters {
   private final int[] starts;
   private final int[] latest;
 
-  /** By key: its first slot, and the range of its slots on the selected paths. */
-  private final int[] firstSlots;
-
+  /** By key: the range of its slots on the selected paths. */
   private final int[] from;
+
   private final int[] to;
+  private final int[] firstSlots;
   private int firstPath;
 
   /**

@@ -1,10 +1,5 @@
 package dev.faultline.checker.isolation;
 
-import dev.faultline.checker.isolation.Transaction.Access;
-import dev.faultline.history.TransactionTable;
-import java.util.Objects;
-import java.util.function.IntFunction;
-
 /**
  * A read that no order of transactions explains.
  *
@@ -36,33 +31,13 @@ record ReadAnomaly(Kind kind, int reader, int read, int value, int other) {
         "with %1$s at the place where another read has %3$s");
 
     final String clause;
-    private final String title;
-    private final String sentence;
+    final String title;
+    final String sentence;
 
     Kind(String clause, String title, String sentence) {
       this.clause = clause;
       this.title = title;
       this.sentence = sentence;
     }
-  }
-
-  /** With the reader, the writers of both values, and one more transaction or {@code NONE}. */
-  Violation violation(WriteIndex writes, int also) {
-    return new Violation(this, reader, writes.writer(value), writes.writer(other), also);
-  }
-
-  String sentence(WriteIndex writes, IntFunction<String> names) {
-    TransactionTable table = writes.table;
-    Object wrong = table.valueObject(value);
-    return "%s: %s read %s, %s."
-        .formatted(
-            kind.title,
-            names.apply(reader),
-            Access.of(writes, read).found(element -> Objects.equals(element, wrong)),
-            kind.sentence.formatted(
-                Transaction.text(wrong),
-                names.apply(writes.writer(value)),
-                Transaction.text(table.valueObject(other)),
-                names.apply(writes.writer(other))));
   }
 }

@@ -78,7 +78,7 @@ final class Reads {
   }
 
   private void anomaly(ReadAnomaly.Kind kind, int t, int op, int value, int other) {
-    violation = new ReadAnomaly(kind, t, op, value, other).violation(versions.writes, NONE);
+    violation = versions.writes.violation(new ReadAnomaly(kind, t, op, value, other), NONE);
   }
 
   /** Why some read returned no committed version; then nothing else here is complete. */

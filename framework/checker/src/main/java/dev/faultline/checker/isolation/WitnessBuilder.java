@@ -103,7 +103,22 @@ final class WitnessBuilder {
     Object key = Access.of(of, anomaly.read()).key();
     return new Verdict.Invalid(
         anomaly.kind().clause,
-        new Witness(anomaly.sentence(of, names), steps(other -> Objects.equals(other, key))));
+        new Witness(sentence(anomaly, of, names), steps(other -> Objects.equals(other, key))));
+  }
+
+  private static String sentence(ReadAnomaly anomaly, WriteIndex of, IntFunction<String> names) {
+    ReadAnomaly.Kind kind = anomaly.kind();
+    Object wrong = of.table.valueObject(anomaly.value());
+    return "%s: %s read %s, %s."
+        .formatted(
+            kind.title,
+            names.apply(anomaly.reader()),
+            Access.of(of, anomaly.read()).found(element -> Objects.equals(element, wrong)),
+            kind.sentence.formatted(
+                Transaction.text(wrong),
+                names.apply(of.writer(anomaly.value())),
+                Transaction.text(of.table.valueObject(anomaly.other())),
+                names.apply(of.writer(anomaly.other()))));
   }
 
   private Verdict cycle(IsolationLevel weakest, Budget budget) {

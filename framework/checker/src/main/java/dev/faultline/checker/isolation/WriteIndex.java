@@ -104,9 +104,14 @@ final class WriteIndex {
       }
     } else if (value != NONE && garbage == null) {
       garbage =
-          new ReadAnomaly(ReadAnomaly.Kind.GARBAGE, reader, read, value, NONE)
-              .violation(this, NONE);
+          violation(new ReadAnomaly(ReadAnomaly.Kind.GARBAGE, reader, read, value, NONE), NONE);
     }
+  }
+
+  /** With the reader, the writers of both values, and one more transaction or {@code NONE}. */
+  Violation violation(ReadAnomaly anomaly, int also) {
+    return new Violation(
+        anomaly, anomaly.reader(), writer(anomaly.value()), writer(anomaly.other()), also);
   }
 
   /** Who wrote a value, or {@code NONE}. After a retry it is the attempt that did not fail. */
