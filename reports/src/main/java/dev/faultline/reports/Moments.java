@@ -45,7 +45,12 @@ final class Moments {
    * @param kind {@code ok}, {@code fail}, {@code info}, {@code event}, {@code fault} or {@code log}
    */
   record Moment(
-      long time, long until, String lane, String node, String key, String kind, String text) {}
+      long time, long until, String lane, String node, String key, String kind, String text) {
+    /** A line that a node logged before the run has a negative time too. */
+    boolean unanswered() {
+      return until < 0 && until != time;
+    }
+  }
 
   private final List<Moment> all = new ArrayList<>();
   private final long breach;
@@ -170,7 +175,7 @@ final class Moments {
       rows.add(
           List.of(
               m.time / 1000,
-              m.until < 0 ? -1L : (m.until - m.time) / 1000,
+              m.unanswered() ? -1L : (m.until - m.time) / 1000,
               number(names, m.lane),
               number(names, m.node),
               number(names, m.key),

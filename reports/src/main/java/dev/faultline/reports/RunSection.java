@@ -91,7 +91,7 @@ final class RunSection {
         m.lane() + (m.node().isEmpty() || m.node().equals(m.lane()) ? "" : " at " + m.node()));
     html.leaf("td", m.kind()).open("td").value(m.text()).close("td");
     String took =
-        m.until() < 0
+        m.unanswered()
             ? "no answer"
             : m.until() == m.time() ? "" : Words.millis(m.until() - m.time());
     html.leaf("td", took, "class", "num").close("tr").line();
