@@ -304,6 +304,18 @@ final class HistoryMutationTest {
       11 n2 event prepared {"txn":"t3"}
       """;
 
+  private static final String ISOLATED =
+      """
+      0 p0@n1 invoke txn [["r","x",null],["r","z",null],["append","x",1],["append","x",2],["w","y",1]]
+      1 p0@n1 ok txn [["r","x",[]],["r","z",null],["append","x",1],["append","x",2],["w","y",1]]
+      2 p1@n1 invoke txn [["r","x",null],["r","y",null],["w","z",1]]
+      3 p1@n1 ok txn [["r","x",[1,2]],["r","y",1],["w","z",1]]
+      4 p2@n1 invoke txn [["r","x",null],["append","x",3]]
+      5 p2@n1 ok txn [["r","x",[1,2]],["append","x",3]]
+      6 p0@n1 invoke txn [["r","x",null],["r","z",null]]
+      7 p0@n1 ok txn [["r","x",[1,2,3]],["r","z",1]]
+      """;
+
   private static final String STORE =
       """
       0 p0@n1 invoke append key=a {"expected":0,"event":5}
@@ -371,6 +383,7 @@ final class HistoryMutationTest {
     HISTORIES.put("lease.belief-exclusive", BELIEFS);
     HISTORIES.put("leader.no-overlapping-belief", ELECTION);
     HISTORIES.put("txn.atomic", TRANSACTIONS);
+    HISTORIES.put("isolation", ISOLATED);
     HISTORIES.put("events.versions", STORE);
     HISTORIES.put("events.state", STORE);
     for (String property : List.of("faithful", "position", "current")) {
