@@ -188,7 +188,11 @@ public final class IsolationChecker implements Checker {
       }
       if (violation != null && size(verdict) > READABLE) {
         Verdict own = explain(judged, violation, budget);
-        verdict = size(own) > 0 && size(own) < size(verdict) ? own : verdict;
+        // A witness that the budget cut short may be small, but proves nothing.
+        verdict =
+            budget.exhausted(0) == null && size(own) > 0 && size(own) < size(verdict)
+                ? own
+                : verdict;
       }
       return isAmbiguous()
           ? IsolationResult.of(verdict, inference)
