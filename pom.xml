@@ -38,6 +38,9 @@
     <module>targets/patterns/raft</module>
     <module>targets/patterns/coord</module>
     <module>targets/patterns/twopc</module>
+    <module>targets/patterns/hlc</module>
+    <module>targets/patterns/gossip</module>
+    <module>targets/patterns/pbft</module>
     <module>targets/patterns/saga</module>
     <module>targets/patterns/ledger</module>
     <module>targets/patterns/channel</module>
