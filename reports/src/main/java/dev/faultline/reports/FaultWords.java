@@ -77,6 +77,10 @@ final class FaultWords {
       case "disk.slow" -> "the disk of " + node + " was slow";
       case "disk.full" -> "the disk of " + node + " was full";
       case "disk.corrupt" -> "the disk of " + node + " changed a bit";
+      case "byzantine.equivocate" -> node + " told different nodes different things";
+      case "byzantine.lie" -> node + " lied";
+      case "byzantine.replay" -> node + " sent earlier messages again";
+      case "byzantine.withhold" -> node + " withheld messages";
       case "admin.transfer" -> "the leader was told to hand over to another node";
       case "admin.remove" -> "a node was removed from the cluster and joined it anew";
       case "admin.replace" -> "an empty node took the place of another one";

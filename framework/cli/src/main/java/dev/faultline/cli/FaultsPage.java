@@ -34,9 +34,9 @@ final class FaultsPage {
 
       ## Kinds
 
-      `--faults`, the claims of targets and the reports name faults by kind. `admin`, `clock`, `disk`, `kill` and
-      `link` stand for all of their kinds, except that `kill` does not include `kill.wipe`: a target that claims to
-      tolerate an empty disk must name that kind.
+      `--faults`, the claims of targets and the reports name faults by kind. `admin`, `byzantine`, `clock`, `disk`,
+      `kill` and `link` stand for all of their kinds, except that `kill` does not include `kill.wipe`: a target that
+      claims to tolerate an empty disk must name that kind.
 
       | kind | what happens | in a plan | what proves it |
       | --- | --- | --- | --- |
@@ -48,6 +48,10 @@ final class FaultsPage {
       admin.remove | `admin` with `remove` | the system's list of members before, during and after the fault
       admin.replace | `admin` with `replace` | the system's list of members before, during and after the fault
       admin.transfer | `admin` with `transfer` | which node the system names as its leader, before and after
+      byzantine.equivocate | `byzantine` with `equivocate` | at least one conflicting message, counted by the node
+      byzantine.lie | `byzantine` with `lie` | at least one false message, counted by the node
+      byzantine.replay | `byzantine` with `replay` | at least one replayed message, counted by the node
+      byzantine.withhold | `byzantine` with `withhold` | at least one withheld message, counted by the node
       clock.freeze | `clock` with `freeze` | two readings of the clock inside the node, between which it did not advance
       clock.rate | `clock` with `drift` | two readings of the clock inside the node
       clock.step | `clock` with `offset` | the clock as read inside the node
@@ -86,8 +90,8 @@ final class FaultsPage {
       ## Where each kind works
 
       A plan with a fault that the environment cannot do is refused before anything starts, with the reason given
-      below the table. `admin` kinds work in each environment, with a target that [offers them](plans.md). The
-      columns are environments and classes of nodes:
+      below the table. `admin` and `byzantine` kinds work in each environment, with a target that
+      [offers them](plans.md). The columns are environments and classes of nodes:
 
       | class | what it is |
       | --- | --- |

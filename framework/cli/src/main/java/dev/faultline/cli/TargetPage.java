@@ -93,6 +93,12 @@ final class TargetPage {
 
   private static String under(Claim claim) {
     StringBuilder text = new StringBuilder(String.join(" ", claim.under()));
+    if (claim.maxOffset() != null) {
+      text.append(" (offset up to ").append(claim.maxOffset().toMillis()).append("ms)");
+    }
+    if (claim.maxByzantine() != Long.MAX_VALUE) {
+      text.append(" (Byzantine nodes: up to ").append(claim.maxByzantine()).append(')');
+    }
     if (claim.maxDriftPpm() != Long.MAX_VALUE) {
       text.append(" (drift up to ").append(claim.maxDriftPpm()).append("ppm)");
     }

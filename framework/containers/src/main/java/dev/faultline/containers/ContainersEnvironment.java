@@ -147,9 +147,9 @@ public final class ContainersEnvironment implements Environment {
   @Override
   public Map<String, String> refusals(Deployment deployment) {
     Map<String, String> refusals = linkRefusals(deployment);
-    for (String kind : FaultKinds.expand("admin")) {
-      refusals.put(kind, "the target does not support it");
-    }
+    FaultKinds.all().stream()
+        .filter(FaultKinds::needsTarget)
+        .forEach(kind -> refusals.put(kind, "the target does not support it"));
     if (deployment.nodes().stream().allMatch(n -> n.launch() instanceof Image)) {
       String loop = LoopDisk.unavailable();
       for (String kind : LoopDisks.KINDS) {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodes in the order to start them
  * @param readyWithin bound for the whole to be usable
  * @param administration what a real system offers to be done to it, or null
- * @param actions what nodes of the kit do to their own cluster when the harness asks them; see
- *     {@link #offering}
+ * @param actions what nodes of the kit do when the harness asks them; see {@link #offering} and
+ *     {@link #withByzantineNodes}
  */
 public record Deployment(
     List<NodeSpec> nodes,
@@ -40,6 +40,11 @@ public record Deployment(
 
   /** The role of nodes that no client uses, such as the database behind a service. */
   public static final String INTERNAL = "internal";
+
+  /** The role of nodes that act for clients, such as by comparing replies; never Byzantine. */
+  public static final String CLIENT = "client";
+
+  private static final String BYZANTINE = "byzantine";
 
   /** One that offers nothing to be done to it. */
   public Deployment(List<NodeSpec> nodes, Duration readyWithin) {
@@ -75,6 +80,15 @@ public record Deployment(
                 .formatted(action, String.join(", ", FaultKinds.expand("admin"))));
       }
     }
+    return adding(more);
+  }
+
+  /** The same, whose nodes carry out Byzantine faults by a {@code Misbehavior} of the node kit. */
+  public Deployment withByzantineNodes() {
+    return adding(BYZANTINE);
+  }
+
+  private Deployment adding(String... more) {
     for (NodeSpec node : nodes) {
       if (!(node.launch() instanceof Kit)) {
         throw new IllegalArgumentException(
@@ -89,7 +103,8 @@ public record Deployment(
   /** The kinds of faults that are {@link #actions}. */
   public Set<String> actionKinds() {
     Set<String> kinds = new TreeSet<>();
-    actions.forEach(action -> kinds.add("admin." + action));
+    actions.forEach(
+        a -> kinds.addAll(a.equals(BYZANTINE) ? FaultKinds.expand(a) : Set.of("admin." + a)));
     return kinds;
   }
 

@@ -62,9 +62,9 @@ public final class LocalEnvironment implements Environment {
   public Map<String, String> refusals(Deployment deployment) {
     Map<String, String> refusals =
         new TreeMap<>(Carrier.refusals(!Carrier.asked().equals("toxiproxy"), kit(deployment)));
-    for (String kind : FaultKinds.expand("admin")) {
-      refusals.put(kind, "the target does not support it");
-    }
+    FaultKinds.all().stream()
+        .filter(FaultKinds::needsTarget)
+        .forEach(kind -> refusals.put(kind, "the target does not support it"));
     refusals.keySet().removeAll(deployment.actionKinds());
     if (deployment.nodes().stream().anyMatch(n -> n.launch() instanceof Deployment.Image)) {
       FaultKinds.ofProcesses().forEach(kind -> refusals.put(kind, "images run in containers"));

@@ -50,7 +50,7 @@ public final class SimEnvironment implements VirtualTime {
       if (!can.contains(kind)) {
         refusals.put(
             kind,
-            FaultKinds.covers("admin", kind)
+            FaultKinds.needsTarget(kind)
                 ? "the target does not support it"
                 : "only nodes of the node kit can be simulated; use --env containers");
       }

@@ -1,6 +1,8 @@
 package dev.faultline.spec;
 
+import dev.faultline.json.Durations;
 import dev.faultline.json.JsonView;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,17 +19,41 @@ import org.jspecify.annotations.Nullable;
  * @param maxDriftPpm largest rate error that the promise bears, either way
  * @param when options and the values under which the promise is made
  * @param source where the promise is made, for people
+ * @param maxOffset how far a wall clock may be off, either way; null for any distance
+ * @param maxByzantine how many different nodes may be Byzantine in the course of a run
  */
 public record Claim(
     String property,
     List<String> under,
     long maxDriftPpm,
     Map<String, List<String>> when,
-    String source) {
+    String source,
+    @Nullable Duration maxOffset,
+    long maxByzantine) {
   public Claim {
     under = List.copyOf(under);
     // In an order that is the same in every JVM, since it is written out.
     when = Collections.unmodifiableMap(new TreeMap<>(when));
+  }
+
+  /** A promise without a bound on offsets of clocks or on Byzantine nodes. */
+  public Claim(
+      String property,
+      List<String> under,
+      long maxDriftPpm,
+      Map<String, List<String>> when,
+      String source) {
+    this(property, under, maxDriftPpm, when, source, null, Long.MAX_VALUE);
+  }
+
+  /** The same, only while no wall clock is further off than this. */
+  public Claim upToOffset(Duration offset) {
+    return new Claim(property, under, maxDriftPpm, when, source, offset, maxByzantine);
+  }
+
+  /** The same, only in runs in which at most so many different nodes were Byzantine. */
+  public Claim upToByzantine(int nodes) {
+    return new Claim(property, under, maxDriftPpm, when, source, maxOffset, nodes);
   }
 
   /** A promise under these kinds, of any magnitude, whatever the options. */
@@ -53,7 +79,9 @@ public record Claim(
         return "claimed up to a drift of " + maxDriftPpm + "ppm";
       }
     }
-    return null;
+    return maxOffset != null && ClockOffsets.largest(plan).compareTo(maxOffset) > 0
+        ? "claimed up to a clock offset of " + Durations.format(maxOffset)
+        : null;
   }
 
   /** The JSON form. */
@@ -63,6 +91,12 @@ public record Claim(
     map.put("under", under);
     if (maxDriftPpm != Long.MAX_VALUE) {
       map.put("maxDriftPpm", maxDriftPpm);
+    }
+    if (maxOffset != null) {
+      map.put("maxOffset", Durations.format(maxOffset));
+    }
+    if (maxByzantine != Long.MAX_VALUE) {
+      map.put("maxByzantine", maxByzantine);
     }
     if (!when.isEmpty()) {
       map.put("when", when);
@@ -74,6 +108,8 @@ public record Claim(
   /** Reads the JSON form. */
   public static Claim fromJson(JsonView view) {
     JsonView drift = view.find("maxDriftPpm");
+    JsonView offset = view.find("maxOffset");
+    JsonView byzantine = view.find("maxByzantine");
     JsonView when = view.find("when");
     Map<String, List<String>> options = new LinkedHashMap<>();
     if (when != null) {
@@ -84,6 +120,8 @@ public record Claim(
         view.get("under").strings(),
         drift == null ? Long.MAX_VALUE : drift.integer(),
         options,
-        view.get("source").string());
+        view.get("source").string(),
+        offset == null ? null : Bounds.offset(offset),
+        byzantine == null ? Long.MAX_VALUE : byzantine.integer());
   }
 }

@@ -270,18 +270,10 @@ public sealed interface Fault {
     @Override
     public List<String> kinds() {
       List<String> kinds = new ArrayList<>();
-      if (trouble.stall()) {
-        kinds.add("disk.stall");
-      }
-      if (trouble.full()) {
-        kinds.add("disk.full");
-      }
-      if (trouble.corrupt()) {
-        kinds.add("disk.corrupt");
-      }
-      if (!trouble.slow().isZero()) {
-        kinds.add("disk.slow");
-      }
+      add(kinds, "disk.stall", trouble.stall());
+      add(kinds, "disk.full", trouble.full());
+      add(kinds, "disk.corrupt", trouble.corrupt());
+      add(kinds, "disk.slow", !trouble.slow().isZero());
       return List.copyOf(kinds);
     }
   }
@@ -358,12 +350,8 @@ public sealed interface Fault {
       } else if (!offset.isZero()) {
         kinds.add("clock.step");
       }
-      if (driftPpm != 0) {
-        kinds.add("clock.rate");
-      }
-      if (freeze) {
-        kinds.add("clock.freeze");
-      }
+      add(kinds, "clock.rate", driftPpm != 0);
+      add(kinds, "clock.freeze", freeze);
       return List.copyOf(kinds);
     }
   }
@@ -383,6 +371,24 @@ public sealed interface Fault {
     @Override
     public List<String> kinds() {
       return List.of("admin." + action);
+    }
+  }
+
+  /**
+   * A node departs from its protocol on purpose.
+   *
+   * @param behavior {@code equivocate}, {@code lie}, {@code withhold} or {@code replay}
+   */
+  record Byzantine(String id, Anchor from, Duration lasting, String node, String behavior)
+      implements Fault {
+    @Override
+    public Byzantine with(String id, Anchor from, Duration lasting) {
+      return new Byzantine(id, from, lasting, node, behavior);
+    }
+
+    @Override
+    public List<String> kinds() {
+      return List.of("byzantine." + behavior);
     }
   }
 }

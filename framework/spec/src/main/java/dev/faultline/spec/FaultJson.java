@@ -18,7 +18,7 @@ final class FaultJson {
       Set.of("id", "do", "from", "for", "resolved", "executedAt", "lateBy", "receipts", "result");
 
   private static final List<String> KNOWN =
-      List.of("partition", "link", "pause", "kill", "stop", "clock", "disk", "admin");
+      List.of("partition", "link", "pause", "kill", "stop", "clock", "disk", "admin", "byzantine");
 
   /** A probe must be longer, and shorter than the longest message. */
   private static final long MOST_BYTES = 1_000_000;
@@ -63,6 +63,11 @@ final class FaultJson {
         map.put("do", "admin");
         map.put("action", a.action());
         map.put("node", a.node());
+      }
+      case Fault.Byzantine b -> {
+        map.put("do", "byzantine");
+        map.put("behavior", b.behavior());
+        map.put("node", b.node());
       }
       case Fault.Stop s -> {
         map.put("do", "stop");
@@ -179,7 +184,11 @@ final class FaultJson {
         yield new Fault.Stop(id, from, lasting, view.get("node").string());
       }
       case "disk" -> disk(view, id, from, lasting);
-      case "admin" -> admin(view, id, from, lasting);
+      case "admin" ->
+          new Fault.Admin(id, from, lasting, view.get("node").string(), subkind(view, "action"));
+      case "byzantine" ->
+          new Fault.Byzantine(
+              id, from, lasting, view.get("node").string(), subkind(view, "behavior"));
       default -> clock(view, id, from, lasting);
     };
   }
@@ -202,15 +211,17 @@ final class FaultJson {
                         asked, String.join(", ", all.stream().map(FaultJson::unsynced).toList()))));
   }
 
-  private static Fault admin(JsonView view, String id, Anchor from, Duration lasting) {
-    only(view, "node", "action");
-    String action = view.get("action").string();
+  /** The member that completes the kind, as {@code remove} does in {@code admin.remove}. */
+  private static String subkind(JsonView view, String member) {
+    only(view, "node", member);
+    String parent = view.get("do").string();
+    String word = view.get(member).string();
     List<String> known =
-        FaultKinds.expand("admin").stream().map(kind -> kind.substring("admin.".length())).toList();
-    if (!known.contains(action)) {
-      throw view.error("no action '" + action + "'; known: " + String.join(", ", known));
+        FaultKinds.expand(parent).stream().map(k -> k.substring(parent.length() + 1)).toList();
+    if (!known.contains(word)) {
+      throw view.error("no %s '%s'; known: %s".formatted(member, word, String.join(", ", known)));
     }
-    return new Fault.Admin(id, from, lasting, view.get("node").string(), action);
+    return word;
   }
 
   private static Fault disk(JsonView view, String id, Anchor from, Duration lasting) {

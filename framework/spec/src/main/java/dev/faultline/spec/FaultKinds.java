@@ -15,6 +15,10 @@ public final class FaultKinds {
               Map.entry("admin.remove", "a node is removed from its cluster, and joins it anew"),
               Map.entry("admin.replace", "an empty node takes another's place in its cluster"),
               Map.entry("admin.transfer", "the leader hands leadership to another node"),
+              Map.entry("byzantine.equivocate", "a node tells different nodes different things"),
+              Map.entry("byzantine.lie", "a node sends false results and votes"),
+              Map.entry("byzantine.replay", "a node sends earlier messages again"),
+              Map.entry("byzantine.withhold", "a node keeps back messages that it should send"),
               Map.entry("partition", "messages between groups of nodes are cut"),
               Map.entry("link.latency", "messages on a link arrive later"),
               Map.entry("link.jitter", "messages on a link arrive later, by varying times"),
@@ -58,7 +62,12 @@ public final class FaultKinds {
 
   /** The ids of what the environments do, and not the systems themselves, sorted. */
   public static List<String> ofEnvironments() {
-    return ALL.keySet().stream().filter(k -> !covers("admin", k)).toList();
+    return ALL.keySet().stream().filter(k -> !needsTarget(k)).toList();
+  }
+
+  /** Whether a kind is carried out by the target's own code, so that a target must offer it. */
+  public static boolean needsTarget(String kind) {
+    return covers("admin", kind) || covers("byzantine", kind);
   }
 
   /** The ids of what takes a disk of our own: whatever harms one, and deaths that lose writes. */

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,18 @@ record FaultLog(List<FaultOutcome> stories, boolean cutOff) {
   /** When some fault was proven to be active. */
   List<Window> windows() {
     return stories.stream().map(FaultOutcome::window).filter(Objects::nonNull).toList();
+  }
+
+  /** The nodes that were told to be Byzantine at any time, sorted. */
+  Set<String> byzantineNodes() {
+    Set<String> nodes = new TreeSet<>();
+    for (FaultOutcome story : stories) {
+      Entry.Fault start = story.start();
+      if (story.fault() instanceof Fault.Byzantine && start != null) {
+        nodes.add(String.valueOf(start.value().get("node")));
+      }
+    }
+    return nodes;
   }
 
   /** The first fault that may have been larger than planned, in words; null if there is none. */

@@ -179,6 +179,7 @@ record FaultOutcome(
             k.disk() == Unsynced.KEEP_PREFIX
                 ? "see nodes/*/ and: faultline doctor"
                 : "kill a node that writes to its disk, at a time when it does";
+        case Fault.Byzantine b -> "choose a replica that sends messages while the fault lasts";
         case Fault.Admin a -> "see nodes/*/ for what the system says of it";
         case Fault.Stop s -> "see nodes/*/ and: faultline doctor";
         case Fault.Disk d -> "choose a node that writes to its disk while the fault lasts";
@@ -253,6 +254,7 @@ record FaultOutcome(
       case Fault.Stop s -> s.node();
       case Fault.Clock c -> c.node();
       case Fault.Admin a -> a.action() + " " + a.node();
+      case Fault.Byzantine b -> b.node();
       case Fault.Disk d -> d.node();
     };
   }

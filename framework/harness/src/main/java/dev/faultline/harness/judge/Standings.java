@@ -5,6 +5,7 @@ import dev.faultline.harness.judge.Judgement.Finding;
 import dev.faultline.harness.judge.Judgement.Standing;
 import dev.faultline.spec.CheckerSpec;
 import dev.faultline.spec.Claim;
+import dev.faultline.spec.Fault;
 import dev.faultline.spec.RunSpec;
 import java.util.List;
 import java.util.Set;
@@ -30,10 +31,12 @@ final class Standings {
 
   private final RunSpec run;
   private final FaultLog faults;
+  private final Set<String> byzantine;
 
   Standings(RunSpec run, FaultLog faults) {
     this.run = run;
     this.faults = faults;
+    this.byzantine = faults.byzantineNodes();
   }
 
   Standing standing(String property) {
@@ -50,7 +53,7 @@ final class Standings {
       return "";
     }
     for (Claim claim : run.claims()) {
-      String outside = claim.outside(run.plan(), run.options());
+      String outside = outside(claim);
       if (claim.property().equals(property) && outside != null) {
         return outside;
       }
@@ -70,6 +73,9 @@ final class Standings {
       return faults.unbounded(f -> true);
     }
     Claim claim = claim(property);
+    if (claim != null && claim.maxOffset() != null) {
+      return faults.unbounded(f -> f instanceof Fault.Clock);
+    }
     return claim != null && claim.maxDriftPpm() != Long.MAX_VALUE
         ? faults.unbounded(f -> f.kinds().contains("clock.rate"))
         : null;
@@ -103,9 +109,18 @@ final class Standings {
   private @Nullable Claim claim(String property) {
     return run.claims().stream()
         .filter(c -> c.property().equals(property))
-        .filter(c -> c.outside(run.plan(), run.options()) == null)
+        .filter(c -> outside(c) == null)
         .findFirst()
         .orElse(null);
+  }
+
+  /** Which nodes were Byzantine is known only from the run, since a plan may name selectors. */
+  private @Nullable String outside(Claim claim) {
+    if (byzantine.size() > claim.maxByzantine()) {
+      return "%d nodes were Byzantine (%s); claimed for up to %d"
+          .formatted(byzantine.size(), String.join(", ", byzantine), claim.maxByzantine());
+    }
+    return claim.outside(run.plan(), run.options());
   }
 
   private static boolean onlyByName(String property) {

@@ -1,7 +1,6 @@
 package dev.faultline.harness.nemesis;
 
 import dev.faultline.spec.Fault;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,10 +28,7 @@ final class AdminInjection implements Injection {
 
   @Override
   public Map<String, @Nullable Object> resolved() {
-    Map<String, @Nullable Object> facts = new LinkedHashMap<>();
-    facts.put("target", fault.action() + " " + target);
-    facts.put("node", node);
-    return facts;
+    return Injection.ofNode(fault.action() + " " + target, node);
   }
 
   /** It may be down for the while. */

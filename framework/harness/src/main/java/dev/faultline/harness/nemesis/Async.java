@@ -22,6 +22,11 @@ final class Async {
     return scheduler.now();
   }
 
+  /** Runs a task on the loop; for any thread. */
+  void post(Runnable task) {
+    scheduler.post(task);
+  }
+
   /** The same result, handed over on the loop. */
   <T> CompletableFuture<T> onLoop(CompletableFuture<T> future) {
     CompletableFuture<T> result = new CompletableFuture<>();

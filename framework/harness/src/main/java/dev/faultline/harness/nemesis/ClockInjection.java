@@ -56,9 +56,7 @@ final class ClockInjection implements Injection {
 
   @Override
   public Map<String, @Nullable Object> resolved() {
-    Map<String, @Nullable Object> facts = new LinkedHashMap<>();
-    facts.put("target", target);
-    facts.put("node", node);
+    Map<String, @Nullable Object> facts = Injection.ofNode(target, node);
     facts.put(
         "means",
         switch (fault.means()) {

@@ -48,10 +48,7 @@ final class DiskInjection implements Injection {
 
   @Override
   public Map<String, @Nullable Object> resolved() {
-    Map<String, @Nullable Object> facts = new LinkedHashMap<>();
-    facts.put("target", target);
-    facts.put("node", node);
-    return facts;
+    return Injection.ofNode(target, node);
   }
 
   @Override

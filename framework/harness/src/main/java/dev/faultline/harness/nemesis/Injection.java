@@ -1,5 +1,6 @@
 package dev.faultline.harness.nemesis;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,14 @@ import org.jspecify.annotations.Nullable;
 interface Injection {
   /** For the start's line: {@code target} says whom it hits, for people. */
   Map<String, @Nullable Object> resolved();
+
+  /** What {@link #resolved} says of a fault that hits one node; more may be added. */
+  static Map<String, @Nullable Object> ofNode(String target, String node) {
+    Map<String, @Nullable Object> facts = new LinkedHashMap<>();
+    facts.put("target", target);
+    facts.put("node", node);
+    return facts;
+  }
 
   /**
    * Nodes that no other injection may kill or freeze meanwhile, and that must run when it starts.

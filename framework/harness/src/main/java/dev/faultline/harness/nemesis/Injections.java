@@ -79,6 +79,11 @@ final class Injections {
         String node = resolver.one(a.node(), emitter);
         yield new AdminInjection(a, node, resolver.describe(node), act(a, node));
       }
+      case Fault.Byzantine b -> {
+        String node = resolver.one(b.node(), emitter);
+        yield new ByzantineInjection(
+            b, node, resolver.describe(node), cluster, async, () -> down.contains(node));
+      }
       case Fault.Disk d -> {
         String node = resolver.one(d.node(), emitter);
         yield new DiskInjection(

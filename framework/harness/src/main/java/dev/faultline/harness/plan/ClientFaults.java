@@ -12,6 +12,9 @@ public final class ClientFaults {
     if (FaultKinds.covers("clock", kind)) {
       return "clients use the clock of the harness; name a node";
     }
+    if (FaultKinds.covers("byzantine", kind)) {
+      return "clients are trusted; name a replica";
+    }
     return FaultKinds.covers("disk", kind) || kind.startsWith("kill.")
         ? "a client has no data on a disk; name a node"
         : null;

@@ -200,7 +200,9 @@ public final class FaultChoice {
       throw new EnvironmentException(
           "--faults %s: environment %s cannot do that on this target; it can do: %s"
                   .formatted(word, environment.id(), String.join(", ", new TreeSet<>(capabilities)))
-              + (FaultKinds.ofProcesses().containsAll(kinds) ? "" : "; only --env sim can"));
+              + (FaultKinds.ofProcesses().containsAll(kinds) || FaultKinds.needsTarget(word)
+                  ? ""
+                  : "; only --env sim can"));
     }
     return possible;
   }

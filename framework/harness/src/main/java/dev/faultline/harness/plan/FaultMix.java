@@ -29,7 +29,14 @@ import java.util.random.RandomGenerator;
 final class FaultMix {
   private static final Duration FIRST = Duration.ofSeconds(1);
   private static final Set<String> USUAL =
-      Set.of("partition", "link.latency", "pause", "kill", "clock.step");
+      Set.of(
+          "partition",
+          "link.latency",
+          "pause",
+          "kill",
+          "clock.step",
+          "byzantine.equivocate",
+          "byzantine.lie");
   private static final Duration KILL_LEAST = Duration.ofMillis(500);
 
   /** What a clock must gain or lose, nanoseconds, to be measured well; see {@link PlanCheck}. */
@@ -176,6 +183,9 @@ final class FaultMix {
           // Only a leader can hand its office over.
           String node = kind.equals("admin.transfer") ? "$leader" : victims.node(random);
           faults.add(new Fault.Admin(id(), from, lasting, node, kind.substring("admin.".length())));
+        } else if (FaultKinds.covers("byzantine", kind)) {
+          String behavior = kind.substring("byzantine.".length());
+          faults.add(new Fault.Byzantine(id(), from, lasting, victims.byzantine(), behavior));
         } else {
           link(kind, at, lasting, random);
         }

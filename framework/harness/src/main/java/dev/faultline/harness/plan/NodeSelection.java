@@ -1,5 +1,6 @@
 package dev.faultline.harness.plan;
 
+import dev.faultline.harness.Deployment;
 import dev.faultline.node.KeyedRandom;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,6 +52,17 @@ final class NodeSelection {
             List.copyOf(roles().keySet()), KeyedRandom.of(seed, "nemesis", "roles"));
     List<String> nodes = roles().getOrDefault(order.get(nodesTaken++ % order.size()), List.of());
     return nodes.get(random.nextInt(nodes.size()));
+  }
+
+  /**
+   * The same replica throughout a plan, since a node that has been Byzantine counts as faulty for
+   * good. The first one is preferred: protocols with views begin with it as their primary.
+   */
+  String byzantine() {
+    List<String> replicas =
+        nodes().stream().filter(node -> !Deployment.CLIENT.equals(members.get(node))).toList();
+    RandomGenerator random = KeyedRandom.of(seed, "nemesis", "byzantine");
+    return replicas.get(random.nextInt(3) == 0 ? 0 : random.nextInt(replicas.size()));
   }
 
   /** A role that a node, or whom a selector such as {@code $holder} means, does not have. */

@@ -105,6 +105,10 @@ final class PlanCheck {
       return "a ring of %d nodes cuts nothing, since each sees both of its neighbours; use 'isolate', or 4 nodes or more"
           .formatted(deployment.members().size());
     }
+    if (fault instanceof Fault.Byzantine b
+        && Deployment.CLIENT.equals(deployment.members().get(b.node()))) {
+      return "'%s' is a client, and clients are trusted; name a replica".formatted(b.node());
+    }
     String noLog = LogAnchors.problem(fault, deployment);
     return noLog == null && fault instanceof Fault.Clock clock ? clock(clock) : noLog;
   }
@@ -152,6 +156,7 @@ final class PlanCheck {
       case Fault.Stop s -> names.add(s.node());
       case Fault.Clock c -> names.add(c.node());
       case Fault.Admin a -> names.add(a.node());
+      case Fault.Byzantine b -> names.add(b.node());
       case Fault.Disk d -> names.add(d.node());
     }
     return names;

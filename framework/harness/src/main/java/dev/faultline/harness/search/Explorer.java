@@ -52,7 +52,9 @@ public final class Explorer {
   /** The schedule whose own seed this is. */
   public RunSpec seeded(long own) {
     FaultPlan plan =
-        context.kinds().isEmpty() ? FaultPlan.NONE : strategy.plan(trials, context, own);
+        context.kinds().isEmpty()
+            ? FaultPlan.NONE
+            : ByzantinePlans.over(strategy.plan(trials, context, own), trials, context, own);
     RunSpec spec = trials.base().with(own, plan, trials.base().time());
     boolean half = KeyedRandom.at(own, 0, "schedule", "ending") < 0;
     return spec.ending() == Ending.ALL && half ? spec.ending(Ending.MAJORITY) : spec;

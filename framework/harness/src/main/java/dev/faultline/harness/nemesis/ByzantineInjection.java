@@ -1,0 +1,163 @@
+package dev.faultline.harness.nemesis;
+
+import dev.faultline.harness.Cluster;
+import dev.faultline.node.Message;
+import dev.faultline.spec.Fault;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Orders a node to depart from its protocol, through its {@link dev.faultline.node.Misbehavior}.
+ * The order is repeated while the fault lasts, which renews its lease and reaches a restarted node.
+ * Each answer says how many messages were affected; the proof is that there was one.
+ */
+final class ByzantineInjection implements Injection {
+  private static final Duration EVERY = Duration.ofMillis(100);
+
+  /** A paused node answers when it resumes. */
+  private static final Duration ENDS_WITHIN = Duration.ofSeconds(30);
+
+  private final Fault.Byzantine fault;
+  private final String node;
+  private final String target;
+  private final Cluster cluster;
+  private final Async async;
+  private final BooleanSupplier down;
+  private final Map<Long, Long> messagesByIncarnation = new TreeMap<>();
+  private Cluster.@Nullable Channel channel;
+  private long sent;
+  private boolean ending;
+  private boolean over;
+  private @Nullable String end;
+
+  /**
+   * @param down whether another fault has killed or paused the node
+   */
+  ByzantineInjection(
+      Fault.Byzantine fault,
+      String node,
+      String target,
+      Cluster cluster,
+      Async async,
+      BooleanSupplier down) {
+    this.fault = fault;
+    this.node = node;
+    this.target = target;
+    this.cluster = cluster;
+    this.async = async;
+    this.down = down;
+  }
+
+  @Override
+  public Map<String, @Nullable Object> resolved() {
+    return Injection.ofNode(target, node);
+  }
+
+  @Override
+  public Set<String> exclusive() {
+    return Set.of();
+  }
+
+  @Override
+  public CompletableFuture<Void> apply() {
+    repeat();
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public CompletableFuture<Proof> prove() {
+    return await(() -> new Proof(messages() > 0, facts()), fault.lasting());
+  }
+
+  @Override
+  public CompletableFuture<Proof> undo() {
+    ending = true;
+    order();
+    return await(this::ended, ENDS_WITHIN)
+        .whenComplete((proof, error) -> {
+          over = true;
+          disconnect();
+        });
+  }
+
+  private CompletableFuture<Proof> await(Supplier<Proof> proof, Duration within) {
+    return async.until(
+        () -> CompletableFuture.completedFuture(proof.get()),
+        Proof::proven,
+        EVERY.dividedBy(4),
+        within);
+  }
+
+  private Proof ended() {
+    Map<String, @Nullable Object> facts = facts();
+    facts.put("node", end == null ? "does not answer" : end);
+    return new Proof(end != null, facts);
+  }
+
+  private Map<String, @Nullable Object> facts() {
+    Map<String, @Nullable Object> facts = new LinkedHashMap<>();
+    facts.put("messages affected", messages());
+    return facts;
+  }
+
+  private long messages() {
+    return messagesByIncarnation.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private void repeat() {
+    if (!over) {
+      order();
+      CompletableFuture<Void> unused = async.pause(EVERY).thenRun(this::repeat);
+    }
+  }
+
+  private void order() {
+    if (channel == null) {
+      channel = cluster.connectPastLinks("harness-" + fault.id() + "-" + node, node, new Answers());
+    }
+    channel.send(
+        Message.of("byzantine", "fault", fault.id(), "behavior", fault.behavior())
+            .with("phase", ending ? "end" : "begin")
+            .with("msg_id", ++sent));
+  }
+
+  private void disconnect() {
+    if (channel != null) {
+      channel.close();
+      channel = null;
+    }
+  }
+
+  /** Called from any thread. */
+  private final class Answers implements Cluster.ChannelListener {
+    @Override
+    public void message(Message answer) {
+      async.post(() -> {
+        if (answer.field("incarnation") instanceof Long incarnation
+            && answer.field("messages") instanceof Long messages) {
+          messagesByIncarnation.merge(incarnation, messages, Math::max);
+        }
+        if (Boolean.TRUE.equals(answer.field("ended"))) {
+          end = "follows the protocol again";
+        }
+      });
+    }
+
+    @Override
+    public void closed(String reason) {
+      async.post(() -> {
+        disconnect();
+        if (ending && down.getAsBoolean()) {
+          end = "is down";
+        }
+      });
+    }
+  }
+}
