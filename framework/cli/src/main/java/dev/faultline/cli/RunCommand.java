@@ -9,6 +9,7 @@ import dev.faultline.harness.run.RunOptions;
 import dev.faultline.harness.run.RunResult;
 import dev.faultline.harness.search.Diagnosis;
 import dev.faultline.service.file.ServiceFile;
+import dev.faultline.spec.Fault;
 import dev.faultline.spec.FaultPlan;
 import dev.faultline.spec.RunSpec;
 import java.nio.file.Path;
@@ -92,6 +93,14 @@ final class RunCommand implements Callable<Integer> {
           "A JSON file that says which faults happen when, instead of --faults; see "
               + "docs/plans.md.")
   private @Nullable Path plan;
+
+  @Option(
+      names = "--clock-means",
+      paramLabel = "MEANS",
+      description =
+          "How clocks are made wrong: steered, time-path, or shim (a preloaded library, in "
+              + "containers). Default: steered; for real systems shim.")
+  private @Nullable String clockMeans;
 
   @Option(
       names = "--expect",
@@ -326,6 +335,15 @@ final class RunCommand implements Callable<Integer> {
     return RunDirectories.load(Path.of(what));
   }
 
+  private Fault.Means means(String word) {
+    for (Fault.Means means : Fault.Means.values()) {
+      if (means.word().equals(word)) {
+        return means;
+      }
+    }
+    throw usage("--clock-means " + word + ": no such means; known: steered, time-path, shim");
+  }
+
   private Request request(String target) {
     Path file = plan;
     List<String> kinds = faults;
@@ -341,6 +359,7 @@ final class RunCommand implements Callable<Integer> {
         .environment(environment)
         .faults(given == null ? kinds : null)
         .plan(given)
+        .clockMeans(clockMeans == null ? null : means(clockMeans))
         .expects(expects.isEmpty() && service != null ? List.of("all") : expects)
         .options(options)
         .time(time)

@@ -335,7 +335,7 @@ final class ContainerCluster implements Cluster {
   @Override
   public CompletableFuture<ClockReading> readClock(String node) {
     RunResources now = running();
-    if (now.shims().has(node)) {
+    if (now.shims().has(node) && !now.kits().containsKey(node)) {
       return ask("clock of " + node, cluster -> Shims.read(node, cluster.member(node)));
     }
     HostDriver host = now.hosts().get(node);

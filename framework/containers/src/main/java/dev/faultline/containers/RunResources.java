@@ -276,7 +276,9 @@ final class RunResources {
   private RunContainer imageNode(String name, Image image) {
     FixedAddressContainer box = box(name, image.image());
     box.withEnv(image.environment());
-    shims.install(name, image, box);
+    if (image.dynamic()) {
+      shims.install(name, box);
+    }
     disks.install(name, image, box, request.runId());
     if (image.extras() != null) {
       box.given(image.extras());
@@ -302,6 +304,9 @@ final class RunResources {
 
   private RunContainer kitNode(NodeSpec node, Kit kit) {
     FixedAddressContainer box = box(node.id(), NODE_IMAGE);
+    if (kit.preloaded()) {
+      shims.install(node.id(), box);
+    }
     KitDriver life = new KitDriver(request, node, kit, layout, launchFor(node.id(), box));
     kits.put(node.id(), life);
     java(box, NodeMain.class, 128, List.of(LAUNCH + "/" + HostDriver.FILE));

@@ -2,7 +2,6 @@ package dev.faultline.containers;
 
 import dev.faultline.harness.Cluster.ClockReading;
 import dev.faultline.harness.Cluster.ClockState;
-import dev.faultline.harness.Deployment.Image;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.IoErrors;
 import java.io.IOException;
@@ -36,11 +35,8 @@ final class Shims {
     this.directory = directory;
   }
 
-  /** Preloads the library into what a container runs, if that is said to be of use. */
-  void install(String node, Image image, FixedAddressContainer box) {
-    if (!image.dynamic()) {
-      return;
-    }
+  /** Preloads the library into what a container runs. */
+  void install(String node, FixedAddressContainer box) {
     try {
       Path own = Files.createDirectories(directory.resolve(node));
       Files.setPosixFilePermissions(own, PosixFilePermissions.fromString("rwxrwxrwx"));

@@ -131,10 +131,19 @@ public record Deployment(
    * @param type with a public constructor without parameters
    * @param options go to {@link dev.faultline.node.Config#options()}
    * @param followsTimeServer its wall clock follows the run's time server (the time path)
+   * @param preloaded its wall clock is changed by the preloaded library, in place of being steered
    */
   public record Kit(
-      Class<? extends Node> type, Map<String, String> options, boolean followsTimeServer)
-      implements Launch {}
+      Class<? extends Node> type,
+      Map<String, String> options,
+      boolean followsTimeServer,
+      boolean preloaded)
+      implements Launch {
+    /** One that gets the preloaded library only in a run whose plan needs it. */
+    public Kit(Class<? extends Node> type, Map<String, String> options, boolean followsTimeServer) {
+      this(type, options, followsTimeServer, false);
+    }
+  }
 
   /**
    * A real system's process in a container.

@@ -284,8 +284,13 @@ public sealed interface Fault {
     STEERED,
     /** The link to the time server that the node follows. */
     TIME_PATH,
-    /** Our library, preloaded into a real system's process: its wall clock alone. */
-    SHIM
+    /** Our library, preloaded into a process in a container: its wall clock alone. */
+    SHIM;
+
+    /** As in plans and on the command line. */
+    public String word() {
+      return FaultJson.word(this);
+    }
   }
 
   /**
@@ -345,11 +350,8 @@ public sealed interface Fault {
     @Override
     public List<String> kinds() {
       List<String> kinds = new ArrayList<>();
-      if (strobe != null) {
-        kinds.add("clock.strobe");
-      } else if (!offset.isZero()) {
-        kinds.add("clock.step");
-      }
+      add(kinds, "clock.strobe", strobe != null);
+      add(kinds, "clock.step", strobe == null && !offset.isZero());
       add(kinds, "clock.rate", driftPpm != 0);
       add(kinds, "clock.freeze", freeze);
       return List.copyOf(kinds);

@@ -4,31 +4,117 @@ import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Deployment.Image;
 import dev.faultline.harness.Deployment.Kit;
 import dev.faultline.harness.Deployment.NodeSpec;
+import dev.faultline.harness.EnvironmentException;
 import dev.faultline.spec.Fault;
 import dev.faultline.spec.Fault.Means;
 import dev.faultline.spec.FaultPlan;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** By which means the clocks of a deployment's nodes can be made wrong. */
 final class ClockMeans {
+  /** The environment that has the preloaded library. */
+  static final String WITH_LIBRARY = "containers";
+
   private ClockMeans() {}
 
-  /** The plan with the means by which it will be done: who names none has what the target bears. */
-  static FaultPlan settled(FaultPlan plan, Deployment deployment) {
-    if (deployment.nodes().stream().anyMatch(n -> n.launch() instanceof Kit)) {
-      return plan;
+  /**
+   * The plan with the means by which it will be done. The default for real systems is the library.
+   *
+   * @param asked for all clock faults; null to keep what each names
+   */
+  static FaultPlan settled(FaultPlan plan, @Nullable Means asked, Deployment deployment) {
+    boolean kit = deployment.nodes().stream().anyMatch(n -> n.launch() instanceof Kit);
+    List<Fault> faults = new ArrayList<>();
+    for (Fault fault : plan.faults()) {
+      if (fault instanceof Fault.Clock clock) {
+        Fault.Clock done = asked == null ? clock : by(clock, asked);
+        faults.add(!kit && done.means() == Means.STEERED ? done.by(Means.SHIM) : done);
+      } else {
+        faults.add(fault);
+      }
     }
-    return new FaultPlan(
-        plan.faults().stream()
-            .map(fault ->
-                fault instanceof Fault.Clock c && c.means() == Means.STEERED
-                    ? (Fault) c.by(Means.SHIM)
-                    : fault)
-            .toList());
+    return new FaultPlan(faults);
+  }
+
+  /** On the time path an offset arrives after twice its size, so a faster strobe becomes a step. */
+  private static Fault.Clock by(Fault.Clock c, Means means) {
+    boolean tooFast =
+        means == Means.TIME_PATH
+            && c.strobe() != null
+            && c.strobe().compareTo(c.offset().abs().multipliedBy(2)) <= 0;
+    return tooFast
+        ? new Fault.Clock(
+            c.id(), c.from(), c.lasting(), c.node(), c.offset(), c.driftPpm(), null, means)
+        : c.by(means);
+  }
+
+  /**
+   * Of the kinds for a generated plan, those that the means can do. The time path cannot stop a
+   * clock, and it reacts too slowly for a strobe.
+   */
+  static List<String> possible(List<String> kinds, @Nullable Means means) {
+    List<String> possible = new ArrayList<>(kinds);
+    if (means == Means.TIME_PATH
+        && possible.removeAll(List.of("clock.freeze", "clock.strobe"))
+        && possible.isEmpty()) {
+      throw new EnvironmentException(
+          "--faults %s: not by --clock-means time-path; use steered or shim"
+              .formatted(String.join(",", kinds)));
+    }
+    return possible;
+  }
+
+  /** Gives nodes of the kit the time server or the library, where a fault of the plan needs it. */
+  static Deployment given(Deployment deployment, FaultPlan plan) {
+    Deployment given = deployment;
+    for (Fault fault : plan.faults()) {
+      if (fault instanceof Fault.Clock clock && clock.means() != Means.STEERED) {
+        List<NodeSpec> meant = candidates(clock, given);
+        given =
+            given.of(
+                given.nodes().stream()
+                    .map(node -> meant.contains(node) ? given(node, clock.means()) : node)
+                    .toList());
+      }
+    }
+    return given;
+  }
+
+  private static NodeSpec given(NodeSpec node, Means means) {
+    if (!(node.launch() instanceof Kit kit)) {
+      return node;
+    }
+    boolean follows = kit.followsTimeServer() || means == Means.TIME_PATH;
+    boolean preloaded = kit.preloaded() || means == Means.SHIM;
+    return new NodeSpec(
+        node.id(), node.role(), new Kit(kit.type(), kit.options(), follows, preloaded));
+  }
+
+  /** The nodes that a fault may hit: all of them, if it names a selector. */
+  private static List<NodeSpec> candidates(Fault.Clock clock, Deployment deployment) {
+    List<NodeSpec> named =
+        deployment.nodes().stream()
+            .filter(n -> clock.node().equals(n.id()) || clock.node().equals("role:" + n.role()))
+            .toList();
+    return named.isEmpty() ? deployment.nodes() : named;
   }
 
   /** Why a clock cannot be made wrong so; null if it can. */
-  static @Nullable String problem(Fault.Clock clock, Deployment deployment) {
+  static @Nullable String problem(Fault.Clock clock, Deployment deployment, String environment) {
+    for (NodeSpec one : candidates(clock, deployment)) {
+      if (one.launch() instanceof Kit kit && kit.preloaded()) {
+        if (!environment.equals(WITH_LIBRARY)) {
+          return "nothing is preloaded into '%s' in environment %s; use --env %s, or other means"
+              .formatted(one.id(), environment, WITH_LIBRARY);
+        }
+        if (clock.means() != Means.SHIM || kit.followsTimeServer()) {
+          return "the clock of '%s' has the means 'shim' and another one; use one means for a node"
+              .formatted(one.id());
+        }
+      }
+    }
     NodeSpec node = deployment.node(clock.node());
     return switch (clock.means()) {
       case STEERED -> null;
@@ -36,14 +122,10 @@ final class ClockMeans {
         if (clock.freeze()) {
           yield "what a node hears of the time can be late, but its clock goes on; leave 'means' out";
         }
-        if (node != null && !followsTime(node)) {
-          yield "'%s' does not follow the time server; use means 'steered', or see the target's options"
-              .formatted(clock.node());
-        }
-        yield deployment.nodes().stream().noneMatch(ClockMeans::followsTime)
-            ? "no node of this target follows the time server; use means 'steered', or see the"
-                + " target's options"
-            : null;
+        yield candidates(clock, deployment).stream().anyMatch(ClockMeans::followsTime)
+            ? null
+            : "'%s' does not follow the time server, as only nodes of the node kit can; use means 'shim'"
+                .formatted(clock.node());
       }
       case SHIM -> {
         if (node != null && !preloads(node)) {
@@ -61,6 +143,7 @@ final class ClockMeans {
   }
 
   private static boolean preloads(NodeSpec node) {
-    return node.launch() instanceof Image image && image.dynamic();
+    return (node.launch() instanceof Image image && image.dynamic())
+        || (node.launch() instanceof Kit kit && kit.preloaded());
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.harness.plan;
 
+import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Environment;
 import dev.faultline.harness.Setup;
 import dev.faultline.harness.Target;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs whose faults are those by which a variant shows what is wrong with it. */
@@ -59,7 +61,14 @@ public final class DefectPlans {
   /** Whether a spec has the faults that its variant has by default, as a repeated run has too. */
   public static boolean by(RunSpec spec) {
     Showing showing = of(spec);
-    return showing != null && plan(showing, spec.time()).equals(spec.plan());
+    if (showing == null) {
+      return false;
+    }
+    FaultPlan own = plan(showing, spec.time());
+    Deployment deployment = Planner.resolve(spec).deployment();
+    return own.equals(spec.plan())
+        || Stream.of(Fault.Means.values())
+            .anyMatch(means -> ClockMeans.settled(own, means, deployment).equals(spec.plan()));
   }
 
   /**

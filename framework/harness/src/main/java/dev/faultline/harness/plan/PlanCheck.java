@@ -212,6 +212,6 @@ final class PlanCheck {
       return "a drift of %dppm over %s is %d us, too little to be measured; make it longer or faster"
           .formatted(clock.driftPpm(), Durations.format(clock.lasting()), gained / 1_000);
     }
-    return ClockMeans.problem(clock, deployment);
+    return ClockMeans.problem(clock, deployment, environment);
   }
 }

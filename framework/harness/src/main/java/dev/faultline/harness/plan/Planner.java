@@ -9,6 +9,7 @@ import dev.faultline.harness.Workload;
 import dev.faultline.spec.CheckerSpec;
 import dev.faultline.spec.Claim;
 import dev.faultline.spec.Ending;
+import dev.faultline.spec.Fault;
 import dev.faultline.spec.FaultPlan;
 import dev.faultline.spec.Minimums;
 import dev.faultline.spec.Nearest;
@@ -56,7 +57,12 @@ public final class Planner {
         name.length == 2 ? Catalog.variant(target, name[1]) : target.variants().get(0);
     String named = request.workload();
     Workload workload = Choices.workload(target, named == null ? variant.workload() : named);
-    Environment environment = Choices.environment(target, request.environment());
+    Environment environment =
+        Choices.environment(
+            target,
+            request.environment() == null && request.clockMeans() == Fault.Means.SHIM
+                ? ClockMeans.WITH_LIBRARY
+                : request.environment());
     Duration time = request.time() == null ? TIME : request.time();
     if (time.toMillis() < 500) {
       throw new EnvironmentException(
@@ -90,7 +96,9 @@ public final class Planner {
       asked = DefectPlans.plan(showing, time);
     } else if (asked == null) {
       List<String> kinds =
-          FaultChoice.chosen(request.faults(), environment, deployment, target, seed);
+          ClockMeans.possible(
+              FaultChoice.chosen(request.faults(), environment, deployment, target, seed),
+              request.clockMeans());
       asked =
           FaultChoice.disturbsClients(target, deployment) && !kinds.isEmpty()
               ? new ClientFaultMix(
@@ -98,13 +106,13 @@ public final class Planner {
                   .plan(time)
               : FaultChoice.mix(kinds, target, workload.clientInterface().id(), claims, plan);
     }
-    FaultPlan faults = ClockMeans.settled(asked, deployment);
+    FaultPlan faults = ClockMeans.settled(asked, request.clockMeans(), deployment);
     new PlanCheck(
             "fault plan",
             environment.id(),
             capabilities,
             environment.refusals(deployment),
-            deployment,
+            ClockMeans.given(deployment, faults),
             clientNames(workload, plan),
             target.selectors(workload.clientInterface().id()),
             time)
@@ -218,7 +226,7 @@ public final class Planner {
             spec.rate(),
             spec.time(),
             spec.seed());
-    Deployment deployment = deployment(target, setup);
+    Deployment deployment = ClockMeans.given(deployment(target, setup), spec.plan());
     Workload.Plan plan = new Workload.Plan(setup, deployment.members(), target.timing(setup));
     new PlanCheck(
             "run.json",

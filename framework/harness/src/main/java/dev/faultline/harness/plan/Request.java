@@ -1,6 +1,7 @@
 package dev.faultline.harness.plan;
 
 import dev.faultline.harness.Target;
+import dev.faultline.spec.Fault;
 import dev.faultline.spec.FaultPlan;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param plan faults as data; then {@code faults} is null
  * @param expects properties that count besides the claims; {@code all} for the workload's
  * @param rate operations a second over all clients; 0 for the workload's own pace
+ * @param clockMeans by which all clock faults are carried out
  */
 public record Request(
     String target,
@@ -28,7 +30,8 @@ public record Request(
     @Nullable Long seed,
     int nodes,
     int concurrency,
-    double rate) {
+    double rate,
+    Fault.@Nullable Means clockMeans) {
   /** Lists may be as people write them: {@code "partition, kill"} names two kinds. */
   public Request {
     faults = Words.faults(faults);
@@ -59,7 +62,8 @@ public record Request(
         seed,
         nodes,
         concurrency,
-        rate > 0 ? rate : extent.rate());
+        rate > 0 ? rate : extent.rate(),
+        clockMeans);
   }
 
   /** Makes a request, for example {@code Request.builder("grants").environment("sim").build()}. */
@@ -76,6 +80,7 @@ public record Request(
     private int nodes;
     private int concurrency;
     private double rate;
+    private Fault.@Nullable Means clockMeans;
 
     private Builder(String target) {
       this.target = target;
@@ -138,6 +143,11 @@ public record Request(
       return this;
     }
 
+    public Builder clockMeans(Fault.@Nullable Means means) {
+      clockMeans = means;
+      return this;
+    }
+
     public Request build() {
       return new Request(
           target,
@@ -151,7 +161,8 @@ public record Request(
           seed,
           nodes,
           concurrency,
-          rate);
+          rate,
+          clockMeans);
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.ShellCommand;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.json.Durations;
+import dev.faultline.spec.Fault;
 import dev.faultline.spec.RunSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shortest command that makes a run again without its directory: on another machine, or from a
@@ -19,8 +21,12 @@ import java.util.TreeMap;
 final class PortableCommand {
   private static final String PLAN = "--plan";
   private static final String FAULTS = "--faults";
+  private static final String CLOCK_MEANS = "--clock-means";
 
   private final RunSpec spec;
+
+  /** Of the clock faults; null unless they all have the same. */
+  private final Fault.@Nullable Means means;
 
   /** What is said of the run; a value is one option of the command, or several for {@code -o}. */
   private final Map<String, String> said = new LinkedHashMap<>();
@@ -29,6 +35,16 @@ final class PortableCommand {
     this.spec = spec;
     // First, since the length of a run may depend on who chose its faults.
     said.put(PLAN, Experiment.FAULTS);
+    List<Fault.Means> used =
+        spec.plan().faults().stream()
+            .filter(Fault.Clock.class::isInstance)
+            .map(fault -> ((Fault.Clock) fault).means())
+            .distinct()
+            .toList();
+    means = used.size() == 1 ? used.get(0) : null;
+    if (means != null && means != Fault.Means.STEERED) {
+      said.put(CLOCK_MEANS, means.word());
+    }
     said.put("--workload", spec.workload());
     said.put("--env", spec.environment());
     said.put("--time", Durations.format(spec.time()));
@@ -94,6 +110,7 @@ final class PortableCommand {
         Request.builder(spec.targetName())
             .workload(said.get("--workload"))
             .environment(said.get("--env"))
+            .clockMeans(said.containsKey(CLOCK_MEANS) ? means : null)
             .options(options)
             .expects(spec.expects())
             .seed(spec.seed())

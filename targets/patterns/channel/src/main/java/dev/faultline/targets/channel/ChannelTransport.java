@@ -16,6 +16,6 @@ public final class ChannelTransport implements Transport {
   public Kit carrying(Kit node) {
     Map<String, String> options = new TreeMap<>(node.options());
     options.put(Carrier.NODE, node.type().getName());
-    return new Kit(Carrier.class, options, node.followsTimeServer());
+    return new Kit(Carrier.class, options, node.followsTimeServer(), node.preloaded());
   }
 }
