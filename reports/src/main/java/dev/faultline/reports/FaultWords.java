@@ -8,9 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Faults in whole sentences, such as {@code n1 was cut off from n2 and n3 for 2.3 s}. */
 final class FaultWords {
+  private static final Pattern READING = Pattern.compile("([+-])(\\d{1,15})[.,]\\d ms");
+
   private FaultWords() {}
 
   /** A clause for each of so many faults at most; nodes that were killed share one. */
@@ -41,7 +45,7 @@ final class FaultWords {
   static String clause(FaultRecord fault) {
     List<String> parts = new ArrayList<>();
     for (String kind : fault.kind().split("\\+")) {
-      parts.add(one(kind, fault.target()));
+      parts.add(one(kind, fault));
     }
     String lasted = fault.start() < 0 || fault.end() < 0 ? "" : " for " + time(fault);
     return String.join(", and ", parts) + (isMoment(fault.kind()) ? "" : lasted);
@@ -53,13 +57,17 @@ final class FaultWords {
   }
 
   private static String time(FaultRecord fault) {
-    double seconds = (fault.end() - fault.start()) / 1e9;
+    return time((fault.end() - fault.start()) / 1e9);
+  }
+
+  private static String time(double seconds) {
     return seconds < 1
         ? Math.round(seconds * 1000) + "\u00a0ms"
         : String.format(Locale.ROOT, "%.1f\u00a0s", seconds);
   }
 
-  private static String one(String kind, String target) {
+  private static String one(String kind, FaultRecord fault) {
+    String target = fault.target();
     String node = node(target);
     return switch (kind) {
       case "pause" -> node + " was paused";
@@ -69,7 +77,7 @@ final class FaultWords {
       case "kill.wipe" -> node + " was killed and came back with an empty disk";
       case "stop" -> node + " was stopped and started again";
       case "partition" -> partition(target);
-      case "clock.step" -> "the clock of " + node + " was wrong";
+      case "clock.step" -> "the clock of " + node + " was " + offset(fault);
       case "clock.rate" -> "the clock of " + node + " ran at the wrong speed";
       case "clock.freeze" -> "the clock of " + node + " stood still";
       case "clock.strobe" -> "the clock of " + node + " jumped back and forth";
@@ -86,6 +94,16 @@ final class FaultWords {
       case "admin.replace" -> "an empty node took the place of another one";
       default -> link(kind, target);
     };
+  }
+
+  /** By how much a clock was off, from a receipt such as {@code -1500.2 ms ± 0.1 ms}. */
+  private static String offset(FaultRecord fault) {
+    Matcher read = READING.matcher(String.valueOf(fault.receipt().get("clock")));
+    if (!fault.proven() || !read.lookingAt()) {
+      return "wrong";
+    }
+    return time(Long.parseLong(read.group(2)) / 1e3)
+        + (read.group(1).equals("+") ? " ahead" : " behind");
   }
 
   private static String partition(String target) {

@@ -37,6 +37,15 @@ class FaultWordsTest {
     assertThat(clause(kind, target)).isEqualTo(clause);
   }
 
+  @ParameterizedTest
+  @CsvSource({"+1500.2 ms ± 0.1 ms, 1.5 s ahead", "-300.0 ms ± 0.0 ms, 300 ms behind"})
+  void aStepIsToldAsItWasMeasured(String reading, String words) {
+    FaultRecord step =
+        new FaultRecord("f1", "clock.step", "n1", 1, -1, true, Map.of("clock", reading));
+    assertThat(FaultWords.clause(step).replace('\u00a0', ' '))
+        .isEqualTo("the clock of n1 was " + words);
+  }
+
   @Test
   void everyKindHasItsWords() {
     for (String kind : FaultKinds.all()) {
