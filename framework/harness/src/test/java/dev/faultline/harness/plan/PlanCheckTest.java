@@ -134,12 +134,13 @@ final class PlanCheckTest {
         new Deployment(
             List.of(new Deployment.NodeSpec("s1", "server", image.preloaded())),
             Duration.ofSeconds(1));
-    FaultPlan settled = ClockMeans.settled(new FaultPlan(List.of(step)), deployment);
+    FaultPlan settled = ClockMeans.settled(new FaultPlan(List.of(step)), null, deployment);
     assertThat(settled.faults())
         .singleElement()
         .isInstanceOfSatisfying(
             Fault.Clock.class, c -> assertThat(c.means()).isEqualTo(Fault.Means.SHIM));
-    assertThat(ClockMeans.problem((Fault.Clock) settled.faults().get(0), deployment)).isNull();
+    assertThat(ClockMeans.problem((Fault.Clock) settled.faults().get(0), deployment, "containers"))
+        .isNull();
   }
 
   @ParameterizedTest
