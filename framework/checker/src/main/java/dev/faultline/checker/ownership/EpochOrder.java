@@ -1,0 +1,67 @@
+package dev.faultline.checker.ownership;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.model.Whole;
+import dev.faultline.history.History;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An assignment that began after another of its key had returned has no lower epoch. Equal epochs
+ * are left to {@link OneOwnerPerEpoch}. Takes O(n log n).
+ */
+final class EpochOrder implements Checker {
+  static final Property PROPERTY =
+      new Property("own.epoch-order", "the epoch of a key never goes back");
+
+  @Override
+  public Property property() {
+    return PROPERTY;
+  }
+
+  @Override
+  public Verdict check(History history, Budget budget) {
+    return Ownership.check(history, budget, EpochOrder::judge);
+  }
+
+  private static Verdict.@Nullable Invalid judge(List<Ownership> ofKey) {
+    List<Ownership> byReturn = new ArrayList<>(ofKey);
+    byReturn.sort(Comparator.comparingLong(one -> one.op().returned()));
+    Ownership highest = null;
+    int next = 0;
+    for (Ownership one : ofKey) {
+      while (byReturn.get(next).op().precedes(one.op())) {
+        Ownership earlier = byReturn.get(next++);
+        if (highest == null || Whole.compare(earlier.epoch(), highest.epoch()) > 0) {
+          highest = earlier;
+        }
+      }
+      if (highest != null && Whole.compare(one.epoch(), highest.epoch()) < 0) {
+        return new Verdict.Invalid(
+            "older-epoch",
+            new Witness(
+                "%s was assigned %s under epoch %s, after it had been assigned %s under epoch %s."
+                    .formatted(
+                        one.key(),
+                        one.recipient(),
+                        one.epoch(),
+                        highest.recipient(),
+                        highest.epoch()),
+                List.of(highest.step(null), one.step("later, with a lower epoch"))));
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public List<HistoryMutation> mutations() {
+    return List.of(Ownership.reusedEpochs("assignments by a stale leader"));
+  }
+}

@@ -1,0 +1,52 @@
+package dev.faultline.checker.ownership;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.model.Whole;
+import dev.faultline.history.History;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** No key has two different owners under one epoch, at whatever times. Takes O(n log n). */
+final class OneOwnerPerEpoch implements Checker {
+  static final Property PROPERTY =
+      new Property("own.one-per-epoch", "a key has at most one owner under each epoch");
+
+  @Override
+  public Property property() {
+    return PROPERTY;
+  }
+
+  @Override
+  public Verdict check(History history, Budget budget) {
+    return Ownership.check(history, budget, OneOwnerPerEpoch::judge);
+  }
+
+  private static Verdict.@Nullable Invalid judge(List<Ownership> ofKey) {
+    Map<Number, Ownership> epochs = new TreeMap<>(Whole::compare);
+    for (Ownership one : ofKey) {
+      Ownership first = epochs.putIfAbsent(one.epoch(), one);
+      if (first != null && !Objects.equals(first.owner(), one.owner())) {
+        return new Verdict.Invalid(
+            "two-owners",
+            new Witness(
+                "%s has two owners under epoch %s: it was assigned %s, and %s."
+                    .formatted(one.key(), one.epoch(), first.recipient(), one.recipient()),
+                List.of(first.step(null), one.step("the same epoch, another owner"))));
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public List<HistoryMutation> mutations() {
+    return List.of(Ownership.reusedEpochs("epochs issued twice"));
+  }
+}
