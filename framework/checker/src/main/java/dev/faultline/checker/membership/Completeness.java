@@ -1,0 +1,71 @@
+package dev.faultline.checker.membership;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.history.History;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A view in a {@linkplain Connectivity#group(View, View) settled group} suspects every member
+ * outside it: those that are dead, frozen or cut off. Examined are such pairs of a view and a
+ * member.
+ */
+final class Completeness extends ViewChecker {
+  static final Property PROPERTY =
+      new Property("fd.completeness", "a member that is down or cut off is suspected in time");
+
+  private final Assumptions assumptions;
+
+  Completeness(Assumptions assumptions) {
+    this.assumptions = assumptions;
+  }
+
+  @Override
+  public Property property() {
+    return PROPERTY;
+  }
+
+  @Override
+  Verdict judge(History history, List<View> views, Budget budget) {
+    Connectivity connectivity = new Connectivity(history, views, assumptions);
+    long examined = 0;
+    for (View view : views) {
+      budget.poll();
+      List<String> group = connectivity.group(view);
+      for (String member : connectivity.members()) {
+        if (group.isEmpty() || group.contains(member)) {
+          continue;
+        }
+        if (!view.suspects(member)) {
+          return new Verdict.Invalid(
+              "not-suspected",
+              new Witness(
+                  "%s took %s for alive, although it had been down or cut off for at least %s."
+                      .formatted(view.node(), member, assumptions.boundText()),
+                  List.of(view.step(member + " is still there"))));
+        }
+        examined++;
+      }
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  @Override
+  String mistakes() {
+    return "missed failures";
+  }
+
+  @Override
+  @Nullable History mutate(History history, List<View> views, RandomGenerator random) {
+    List<String> members = new Connectivity(history, views, assumptions).members();
+    View view =
+        HistoryMutation.pick(
+            views.stream().filter(v -> members.stream().anyMatch(v::suspects)).toList(), random);
+    return view == null ? null : view.with(history, "alive", members);
+  }
+}

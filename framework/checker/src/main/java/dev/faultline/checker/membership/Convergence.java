@@ -1,0 +1,98 @@
+package dev.faultline.checker.membership;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.history.History;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All views in a {@linkplain Connectivity#group(View, View) settled group} name the same leader,
+ * one of the group, for as long as it stays settled. A group that is no majority may name none.
+ * Examined are the views in settled groups.
+ */
+final class Convergence extends ViewChecker {
+  static final Property PROPERTY =
+      new Property(
+          "conv.one-leader", "connected members agree on a live leader in time, and keep it");
+
+  private final Assumptions assumptions;
+
+  Convergence(Assumptions assumptions) {
+    this.assumptions = assumptions;
+  }
+
+  @Override
+  public Property property() {
+    return PROPERTY;
+  }
+
+  @Override
+  Verdict judge(History history, List<View> views, Budget budget) {
+    Connectivity connectivity = new Connectivity(history, views, assumptions);
+    Map<List<String>, View> last = new HashMap<>();
+    long examined = 0;
+    for (View view : views) {
+      budget.poll();
+      List<String> group = connectivity.group(view);
+      Object leader = view.leader();
+      if (group.isEmpty()
+          || (leader == null && group.size() <= connectivity.members().size() / 2)) {
+        continue;
+      }
+      if (leader == null) {
+        return invalid(
+            "no-leader", view.node() + " named no leader", group, view.step("in a majority"));
+      }
+      if (!group.contains(String.valueOf(leader))) {
+        return invalid(
+            "dead-leader",
+            "%s named the leader %s, which was down or cut off".formatted(view.node(), leader),
+            group,
+            view.step("not one of them"));
+      }
+      View before = last.put(group, view);
+      if (before != null
+          && !leader.equals(before.leader())
+          && !connectivity.group(before, view).isEmpty()) {
+        return invalid(
+            "different-leaders",
+            "%s named the leader %s, and then %s named %s"
+                .formatted(before.node(), before.leader(), view.node(), leader),
+            group,
+            before.step(null),
+            view.step("another leader"));
+      }
+      examined++;
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  private Verdict invalid(String clause, String what, List<String> group, Witness.Step... steps) {
+    return new Verdict.Invalid(
+        clause,
+        new Witness(
+            "%s, although the connected members (%s) had been the same for at least %s."
+                .formatted(what, String.join(", ", group), assumptions.boundText()),
+            List.of(steps)));
+  }
+
+  @Override
+  String mistakes() {
+    return "views with another leader";
+  }
+
+  @Override
+  @Nullable History mutate(History history, List<View> views, RandomGenerator random) {
+    View view =
+        HistoryMutation.pick(
+            views.stream().filter(v -> !v.node().equals(v.leader())).toList(), random);
+    return view == null ? null : view.with(history, "leader", view.node());
+  }
+}

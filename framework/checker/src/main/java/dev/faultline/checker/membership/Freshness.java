@@ -1,0 +1,110 @@
+package dev.faultline.checker.membership;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.history.History;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The heartbeat that a node holds of a member never gives way to one of an older incarnation, or of
+ * the same with a lower sequence number. A node may forget when it restarts, which its own
+ * heartbeat tells. Examined are the heartbeats in successive views of one incarnation. Takes linear
+ * time.
+ */
+final class Freshness extends ViewChecker {
+  static final Property PROPERTY =
+      new Property("fd.freshness", "an older heartbeat never replaces a newer one");
+
+  private record Version(long incarnation, long sequence) {
+    static @Nullable Version of(@Nullable Object value) {
+      return value instanceof List<?> pair
+              && pair.size() == 2
+              && pair.get(0) instanceof Number incarnation
+              && pair.get(1) instanceof Number sequence
+          ? new Version(incarnation.longValue(), sequence.longValue())
+          : null;
+    }
+
+    boolean isBefore(Version other) {
+      return incarnation == other.incarnation
+          ? sequence < other.sequence
+          : incarnation < other.incarnation;
+    }
+
+    String text() {
+      return "heartbeat " + sequence + " of incarnation " + incarnation;
+    }
+  }
+
+  @Override
+  public Property property() {
+    return PROPERTY;
+  }
+
+  @Override
+  Verdict judge(History history, List<View> views, Budget budget) {
+    Map<String, View> last = new HashMap<>();
+    long examined = 0;
+    for (View view : views) {
+      budget.poll();
+      View before = last.put(view.node(), view);
+      if (before == null || !follows(view, before)) {
+        continue;
+      }
+      for (Map.Entry<?, ?> member : view.heartbeats().entrySet()) {
+        Version had = Version.of(before.heartbeats().get(member.getKey()));
+        Version has = Version.of(member.getValue());
+        if (had == null || has == null) {
+          continue;
+        }
+        if (has.isBefore(had)) {
+          String of = "view of " + member.getKey() + ": ";
+          return new Verdict.Invalid(
+              has.incarnation < had.incarnation ? "older-incarnation" : "lower-sequence",
+              new Witness(
+                  "%s accepted %s's %s after its %s."
+                      .formatted(view.node(), member.getKey(), has.text(), had.text()),
+                  List.of(
+                      Witness.Step.of(before.op(), of + had.text(), null),
+                      Witness.Step.of(view.op(), of + has.text(), "older"))));
+        }
+        examined++;
+      }
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  /** Whether one incarnation of a node answered both, in this order. */
+  private static boolean follows(View view, View before) {
+    Version then = Version.of(before.heartbeats().get(view.node()));
+    Version now = Version.of(view.heartbeats().get(view.node()));
+    return before.node().equals(view.node())
+        && before.op().precedes(view.op())
+        && then != null
+        && now != null
+        && then.incarnation == now.incarnation;
+  }
+
+  @Override
+  String mistakes() {
+    return "replayed heartbeats";
+  }
+
+  @Override
+  @Nullable History mutate(History history, List<View> views, RandomGenerator random) {
+    View view = HistoryMutation.pick(views, random);
+    if (view == null) {
+      return null;
+    }
+    View earlier =
+        HistoryMutation.pick(views.stream().filter(v -> follows(view, v)).toList(), random);
+    return earlier == null ? null : view.with(history, "heartbeats", earlier.heartbeats());
+  }
+}

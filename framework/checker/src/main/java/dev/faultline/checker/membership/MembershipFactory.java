@@ -1,0 +1,60 @@
+package dev.faultline.checker.membership;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.CheckerFactory;
+import dev.faultline.checker.Property;
+import dev.faultline.json.JsonView;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the checkers of this package. All but {@code fd.freshness} take {@code members} (by default
+ * the nodes that answered a view), {@code boundNanos} (10 s) and {@code stallNanos} (0: nodes never
+ * stall); {@code fd.accuracy} also takes {@code delayNanos} (0).
+ */
+public final class MembershipFactory implements CheckerFactory {
+  private static final long USUAL_BOUND = 10_000_000_000L;
+
+  @Override
+  public List<Property> properties() {
+    return List.of(
+        Accuracy.PROPERTY, Completeness.PROPERTY, Freshness.PROPERTY, Convergence.PROPERTY);
+  }
+
+  @Override
+  public Checker create(String property, JsonView params) {
+    if (property.equals(Freshness.PROPERTY.id())) {
+      params.only(Set.of());
+      return new Freshness();
+    }
+    if (property.equals(Accuracy.PROPERTY.id())) {
+      params.only(Set.of("members", "boundNanos", "stallNanos", "delayNanos"));
+      return new Accuracy(assumptions(params));
+    }
+    params.only(Set.of("members", "boundNanos", "stallNanos"));
+    if (property.equals(Completeness.PROPERTY.id())) {
+      return new Completeness(assumptions(params));
+    }
+    if (property.equals(Convergence.PROPERTY.id())) {
+      return new Convergence(assumptions(params));
+    }
+    throw params.error("no property '" + property + "' here");
+  }
+
+  private static Assumptions assumptions(JsonView params) {
+    JsonView members = params.find("members");
+    return new Assumptions(
+        members == null ? List.of() : members.strings(),
+        nanos(params.find("boundNanos"), USUAL_BOUND),
+        nanos(params.find("stallNanos"), 0),
+        nanos(params.find("delayNanos"), 0));
+  }
+
+  private static long nanos(@Nullable JsonView view, long usual) {
+    if (view != null && view.integer() < 0) {
+      throw view.error(view.integer() + ", want 0 or more nanoseconds");
+    }
+    return view == null ? usual : view.integer();
+  }
+}

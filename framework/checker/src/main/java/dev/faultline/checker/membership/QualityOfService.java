@@ -1,0 +1,77 @@
+package dev.faultline.checker.membership;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How well a detector did, as exactly as the views are frequent. A suspicion that begins while its
+ * member is down or cut off from the monitor is a detection; any other is a mistake, even if a slow
+ * link or a paused monitor excuses it.
+ *
+ * @see "Chen, Toueg, Aguilera: On the Quality of Service of Failure Detectors, 2002"
+ */
+final class QualityOfService {
+  private static final double MINUTE = 60e9;
+
+  private final LongSummaryStatistics detections = new LongSummaryStatistics();
+  private long mistakes;
+
+  /** Nanoseconds, summed over all pairs of a monitor and another member. */
+  private long watched;
+
+  private long mistaken;
+
+  QualityOfService(List<View> views, Connectivity connectivity) {
+    List<String> members = connectivity.members();
+    Map<String, View> last = new HashMap<>();
+    Set<List<String>> wrong = new HashSet<>();
+    for (View view : views) {
+      View before = last.put(view.node(), view);
+      if (before == null) {
+        continue;
+      }
+      long gap = Math.max(0, view.to() - before.to());
+      watched += gap * (members.size() - 1);
+      if (wrong.isEmpty() && view.alive().equals(before.alive())) {
+        continue;
+      }
+      for (String member : members) {
+        List<String> pair = List.of(view.node(), member);
+        mistaken += wrong.contains(pair) ? gap : 0;
+        long since = connectivity.lostSince(member, view);
+        boolean begins = view.suspects(member) && !before.suspects(member);
+        if (since >= 0 || !view.suspects(member)) {
+          wrong.remove(pair);
+        }
+        if (begins && since >= 0) {
+          detections.accept(view.to() - since);
+        } else if (begins) {
+          mistakes++;
+          wrong.add(pair);
+        }
+      }
+    }
+  }
+
+  /** For the evidence of a verdict; a mean of nothing is left out. */
+  Map<String, @Nullable Object> measures() {
+    Map<String, @Nullable Object> measures = new LinkedHashMap<>();
+    measures.put("detections", detections.getCount());
+    if (detections.getCount() > 0) {
+      measures.put("meanDetectionTimeNanos", detections.getSum() / detections.getCount());
+      measures.put("longestDetectionTimeNanos", detections.getMax());
+    }
+    measures.put("mistakes", mistakes);
+    if (mistakes > 0 && watched > 0) {
+      measures.put("mistakesPerPairAndMinute", mistakes * MINUTE / watched);
+      measures.put("meanMistakeDurationNanos", mistaken / mistakes);
+    }
+    return measures;
+  }
+}

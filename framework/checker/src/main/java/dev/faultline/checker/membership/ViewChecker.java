@@ -1,0 +1,60 @@
+package dev.faultline.checker.membership;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** A rule about views. The answer is unknown if a view cannot be read, or the budget runs out. */
+abstract class ViewChecker implements Checker {
+  /** Gets the views in the order of invocation, and polls the budget. */
+  abstract Verdict judge(History history, List<View> views, Budget budget);
+
+  /** The history with a mistake in one of its views; null if it has no place for one. */
+  abstract @Nullable History mutate(History history, List<View> views, RandomGenerator random);
+
+  /** What {@link #mutate} plants, in the plural. */
+  abstract String mistakes();
+
+  @Override
+  public final Verdict check(History history, Budget budget) {
+    List<View> views = new ArrayList<>();
+    for (Operation op : history.operations()) {
+      View view = View.of(op);
+      if (view != null) {
+        views.add(view);
+      } else if (View.answered(op)) {
+        return new Verdict.Unknown(
+            "entry %d: the view of node %s is %s"
+                .formatted(op.returned(), op.node(), OperationValues.json(op.output())),
+            "record the node that was asked, and answer with {alive: [node], leader: node or null}");
+      }
+    }
+    try {
+      return judge(history, views, budget);
+    } catch (Budget.Spent spent) {
+      return new Verdict.Unknown(
+          "the " + spent.what() + " ran out", "give the check more time, with --budget");
+    }
+  }
+
+  @Override
+  public final List<HistoryMutation> mutations() {
+    return List.of(
+        new HistoryMutation(
+            mistakes(),
+            (history, random) ->
+                mutate(
+                    history,
+                    history.operations().stream().map(View::of).filter(Objects::nonNull).toList(),
+                    random)));
+  }
+}
