@@ -1,0 +1,195 @@
+package dev.faultline.workloads.membership;
+
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every node is asked all the time whom it takes for alive and for the leader; it answers from what
+ * it knows, without asking anybody. Other clients have the leader assign partitions, each time to a
+ * new owner, so that two leaders leave a trace.
+ *
+ * <p>Bounds follow from the target's detection time. On real machines they are wider, and a node is
+ * judged only while its views come without a gap, since a stalled machine is rightly suspected.
+ */
+public final class MembershipWorkload implements Workload {
+  private static final String OBSERVER = "observer";
+  private static final String ASSIGNER = "assigner";
+
+  /** Views of each node within the detection time, unless a rate is asked for. */
+  private static final int VIEWS = 10;
+
+  private static final int VIEWS_PER_ASSIGNMENT = 3;
+
+  @Override
+  public String id() {
+    return "membership";
+  }
+
+  @Override
+  public String summary() {
+    return "ask every node who is alive and who leads, and have the leader assign partitions";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    return new Interface(
+        "membership",
+        List.of(
+            new Function(
+                "view",
+                "null",
+                "{alive: [node], leader: node or null, optionally heartbeats: {node: [incarnation, sequence]}}",
+                "none"),
+            new Function(
+                "assign",
+                "the new owner of the key",
+                "{epoch, optionally leader: who assigned it}",
+                "no leader, no majority, or the epoch is taken")));
+  }
+
+  @Override
+  public List<Target.Option> options() {
+    return List.of(
+        WorkloadSupport.keysOption("partitions", "p"),
+        new Target.Option(
+            "slack", "0s", List.of(), "added to the bounds for detection and convergence"));
+  }
+
+  /** Each node has one observer; all other clients assign. */
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    List<String> nodes = plan.served();
+    int asked = plan.setup().concurrency();
+    return WorkloadSupport.inTurn(
+        asked > 0 ? Math.max(asked, nodes.size() + 1) : 2 * nodes.size(),
+        nodes,
+        i -> i < nodes.size() ? OBSERVER : ASSIGNER);
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    int nodes = plan.served().size();
+    double rate = plan.setup().rate();
+    long round =
+        rate > 0
+            ? (long) (1e9 * nodes * (VIEWS_PER_ASSIGNMENT + 1) / VIEWS_PER_ASSIGNMENT / rate)
+            : plan.timing().detection().toNanos() / VIEWS;
+    Duration gap = Duration.ofNanos(round * VIEWS_PER_ASSIGNMENT / nodes);
+    Generator assignments = Generators.stagger("membership/pace", gap, assignments(plan, "o"));
+    // Real nodes start one after another, and need time to find each other.
+    return Generators.any(
+        views(plan, Duration.ofNanos(round)),
+        Generators.concat(Generators.sleep(tenths(plan, simulated(plan) ? 1 : 10)), assignments));
+  }
+
+  private static Generator assignments(Plan plan, String prefix) {
+    List<String> keys = WorkloadSupport.keys(plan, "p");
+    return Generators.onDuty(
+        ASSIGNER,
+        Generators.ops(
+            "membership/assign/" + prefix,
+            (client, random, n) ->
+                new Ask(
+                    client.client(),
+                    "assign",
+                    keys.get(random.nextInt(keys.size())),
+                    prefix + (n + 1))));
+  }
+
+  private Generator views(Plan plan, Duration gap) {
+    return Generators.eachClient(
+        WorkloadSupport.onePerNode(clients(plan)),
+        c ->
+            Generators.every(
+                gap, Generators.ops("membership/view/" + c, Generators.call("view", null, null))));
+  }
+
+  @Override
+  public Generator progressGenerator(Plan plan) {
+    return Generators.every(tenths(plan, 2), assignments(plan, "last"));
+  }
+
+  /** Views once the bound is over; on real machines also until then, to show that none stalled. */
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    Duration wait = convergence(plan).plusMillis(1);
+    Duration gap = tenths(plan, 1);
+    return Generators.phases(
+        simulated(plan)
+            ? Generators.sleep(wait)
+            : Generators.timeLimit(wait.plus(tenths(plan, 3)), views(plan, gap)),
+        Generators.oncePerClient(
+            "membership/final",
+            WorkloadSupport.onePerNode(clients(plan)),
+            Generators.call("view", null, null)));
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    Map<String, @Nullable Object> accuracy = params(plan, bound(plan, simulated(plan) ? 10 : 20));
+    if (simulated(plan)) {
+      accuracy.put("delayNanos", tenths(plan, 4).toNanos());
+    }
+    return List.of(
+        new CheckerSpec("fd.accuracy", accuracy),
+        new CheckerSpec("fd.completeness", params(plan, convergence(plan))),
+        CheckerSpec.of("fd.freshness"),
+        new CheckerSpec("conv.one-leader", params(plan, convergence(plan))),
+        CheckerSpec.of("own.one-per-epoch"),
+        CheckerSpec.of("own.epoch-order"));
+  }
+
+  private static Map<String, @Nullable Object> params(Plan plan, Duration bound) {
+    Map<String, @Nullable Object> params = new LinkedHashMap<>();
+    params.put("members", plan.served());
+    params.put("boundNanos", bound.toNanos());
+    if (!simulated(plan)) {
+      params.put("stallNanos", tenths(plan, 4).toNanos());
+    }
+    return params;
+  }
+
+  private static Duration convergence(Plan plan) {
+    return bound(plan, simulated(plan) ? 20 : 25);
+  }
+
+  private static Duration bound(Plan plan, int tenths) {
+    Duration slack = WorkloadSupport.duration(plan.setup(), "slack");
+    if (slack.isNegative() || slack.toSeconds() > 600) {
+      throw new IllegalArgumentException(
+          "-o slack=" + plan.setup().option("slack") + ": want 0s to 10m");
+    }
+    return tenths(plan, tenths).plus(slack);
+  }
+
+  private static Duration tenths(Plan plan, int factor) {
+    return Duration.ofNanos(plan.timing().detection().toNanos() * factor / 10);
+  }
+
+  private static boolean simulated(Plan plan) {
+    return plan.setup().environment().equals("sim");
+  }
+
+  /** Two leaders do their damage without being asked at the same moment. */
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading("view").pairs(0);
+  }
+
+  /** Short, so that a client whose request went to a lost leader is free for the successor. */
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return tenths(plan, simulated(plan) ? 5 : 10);
+  }
+}
