@@ -1,0 +1,61 @@
+package dev.faultline.targets.gossip;
+
+import dev.faultline.harness.Target;
+import dev.faultline.spec.Anchor;
+import dev.faultline.spec.Fault;
+import dev.faultline.spec.Shape;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The faults that show each defect, sized in tenths of the time-out. */
+final class DefectFaults {
+  private static final int ROUNDS = 6;
+
+  private final Settings settings;
+
+  DefectFaults(Settings settings) {
+    this.settings = settings;
+  }
+
+  Target.@Nullable Showing showing() {
+    String leader = settings.byScore() ? "$leader" : "n1";
+    return switch (settings.defect()) {
+      case NONE -> null;
+      case PHI_BELL -> Target.Showing.without(tenths(60));
+      // When its clock jumps ahead, every heartbeat that a node has received looks old.
+      case WALL_CLOCK_DETECTOR -> rounds(step("n2", 25, 12, 56), 90);
+      // The others pass the leader over; the leader does not.
+      case COMPARE_REMOTE_CLOCK -> rounds(step(leader, 10, -13, 65), 90);
+      case NO_RESOLVER ->
+          rounds(
+              new Fault.Partition(
+                  "f1",
+                  at(15),
+                  tenths(40),
+                  new Shape.Isolate(leader),
+                  Fault.Direction.BOTH,
+                  Fault.Mode.DROP),
+              70);
+      // The restarted node is ignored for as long as it had run before.
+      case NO_INCARNATION -> rounds(new Fault.Kill("f1", at(40), tenths(3), "n2"), 100);
+    };
+  }
+
+  private Fault step(String node, int from, int offset, int lasting) {
+    return new Fault.Clock(
+        "f1", at(from), tenths(lasting), node, tenths(offset), 0, null, Fault.Means.STEERED);
+  }
+
+  private Target.Showing rounds(Fault fault, int every) {
+    return new Target.Showing(List.of(fault), tenths(every), ROUNDS);
+  }
+
+  private Anchor at(int tenths) {
+    return new Anchor.At(tenths(tenths));
+  }
+
+  private Duration tenths(int factor) {
+    return settings.timeout().multipliedBy(factor).dividedBy(10);
+  }
+}

@@ -1,0 +1,34 @@
+package dev.faultline.targets.gossip;
+
+import dev.faultline.harness.Target;
+import dev.faultline.history.Entry;
+import java.util.List;
+
+/** Situations that a search should reach, where errors are likely. */
+final class Goals {
+  private Goals() {}
+
+  static List<Target.Goal> all() {
+    return List.of(
+        new Target.Goal(
+            "suspicion-withdrawn",
+            "a suspected member was trusted again",
+            h -> h.nodeEvents().stream().anyMatch(e -> e.name().equals("trusted"))),
+        new Target.Goal(
+            "successor-assigned",
+            "more than one leader made assignments",
+            h ->
+                h.nodeEvents().stream()
+                        .filter(e -> e.name().equals("assigned"))
+                        .map(Entry.Node::node)
+                        .distinct()
+                        .count()
+                    > 1),
+        new Target.Goal(
+            "epoch-contested",
+            "a leader proposed an epoch that was taken",
+            h ->
+                h.operations().stream()
+                    .anyMatch(op -> op.error() != null && op.error().endsWith(Assignments.TAKEN))));
+  }
+}

@@ -1,0 +1,230 @@
+package dev.faultline.targets.gossip;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.PatternTarget;
+import dev.faultline.harness.Setup;
+import dev.faultline.spec.Claim;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Membership by gossip, with an emergent leader, as something to test. */
+public final class GossipTarget implements PatternTarget {
+  private static final String ACCURACY = "fd.accuracy";
+  private static final String COMPLETENESS = "fd.completeness";
+  private static final String FRESHNESS = "fd.freshness";
+  private static final String ONE_LEADER = "conv.one-leader";
+  private static final String ONE_OWNER = "own.one-per-epoch";
+  private static final String EPOCH_ORDER = "own.epoch-order";
+  private static final String PROGRESS = "live.progress";
+  private static final int NODES = 5;
+
+  /** Time-outs run on the nodes' clocks, so their bounds hold only up to some error of rate. */
+  private static final long MAX_DRIFT_PPM = 50_000;
+
+  private static final List<String> FAULTS =
+      List.of(
+          "partition",
+          "link",
+          "pause",
+          "kill",
+          "stop",
+          "disk.stall",
+          "disk.full",
+          "disk.slow",
+          "clock");
+
+  @Override
+  public String id() {
+    return "gossip";
+  }
+
+  @Override
+  public String summary() {
+    return "five nodes that gossip heartbeats; the oldest or best leads and assigns partitions";
+  }
+
+  @Override
+  public List<String> patterns() {
+    return List.of("Heartbeat", "Emergent Leader");
+  }
+
+  @Override
+  public List<Demonstration> demonstrations() {
+    return List.of(
+        new Demonstration(
+            "Heartbeat",
+            "a member that runs and is connected is not suspected, whatever wall clocks show",
+            ACCURACY,
+            Defect.WALL_CLOCK_DETECTOR.variant()),
+        new Demonstration(
+            "Emergent Leader",
+            "connected members come to name the same leader, without a vote",
+            ONE_LEADER,
+            Defect.COMPARE_REMOTE_CLOCK.variant()));
+  }
+
+  @Override
+  public List<Variant> variants() {
+    return Arrays.stream(Defect.values())
+        .map(d ->
+            new Variant(
+                d.variant(), d.summary(), breaches(d), d != Defect.NONE && d != Defect.PHI_BELL))
+        .toList();
+  }
+
+  private static List<Breach> breaches(Defect defect) {
+    String plan = "plan:gossip-" + defect.variant();
+    return switch (defect) {
+      case NONE -> List.of();
+      case PHI_BELL -> List.of(Breach.of(ACCURACY, "none", "all"), Breach.of(ONE_LEADER));
+      case WALL_CLOCK_DETECTOR ->
+          List.of(
+              Breach.of(ACCURACY, "clock.step", "clock.strobe", plan),
+              Breach.of(COMPLETENESS),
+              Breach.of(ONE_LEADER));
+      case COMPARE_REMOTE_CLOCK -> List.of(Breach.of(ONE_LEADER, "clock.step", plan));
+      case NO_RESOLVER ->
+          List.of(Breach.of(ONE_OWNER, "partition", plan), Breach.of(EPOCH_ORDER, "partition"));
+      case NO_INCARNATION ->
+          List.of(Breach.of(ACCURACY, "kill", plan), Breach.of(FRESHNESS), Breach.of(ONE_LEADER));
+    };
+  }
+
+  @Override
+  public List<Option> options() {
+    return List.of(
+        new Option(
+            "detector", "timeout", List.of("timeout", "phi"), "a fixed time-out, or phi-accrual"),
+        new Option(
+            "leader",
+            "age",
+            List.of("age", "score"),
+            "the oldest member leads, or that with the best score"),
+        new Option(
+            "resolver",
+            "majority",
+            List.of("majority", "none"),
+            "whether a leader needs a majority to assign"),
+        new Option(
+            "timeout",
+            "1s",
+            List.of(),
+            "silence after which a member is suspected: four heartbeats"));
+  }
+
+  /** With a resolver, lasting false suspicions would stop all work, and a run would wait for it. */
+  @Override
+  public Map<String, String> defaults(String variant, Map<String, String> options) {
+    return switch (Defect.of(variant)) {
+      case PHI_BELL -> Map.of("detector", "phi", "resolver", "none");
+      case NO_INCARNATION -> Map.of("resolver", "none");
+      default -> Map.of();
+    };
+  }
+
+  @Override
+  public List<Claim> claims() {
+    return List.of(
+        timed(ACCURACY, "Member: silence is measured on the monotonic clock"),
+        timed(COMPLETENESS, "FailureDetector: silence is borne for a bounded time"),
+        new Claim(
+            FRESHNESS,
+            FAULTS,
+            Long.MAX_VALUE,
+            Map.of(),
+            "Heartbeat: ordered by incarnation, then sequence"),
+        timed(ONE_LEADER, "Membership: the same members give the same leader"),
+        withResolver(ONE_OWNER),
+        withResolver(EPOCH_ORDER),
+        timed(PROGRESS, "Assignments: a connected majority is enough"));
+  }
+
+  private static Claim timed(String property, String source) {
+    return new Claim(property, FAULTS, MAX_DRIFT_PPM, Map.of(), source);
+  }
+
+  private static Claim withResolver(String property) {
+    return new Claim(
+        property,
+        FAULTS,
+        Long.MAX_VALUE,
+        Map.of("resolver", List.of("majority")),
+        "Assignments: a majority reserves each epoch");
+  }
+
+  @Override
+  public List<String> interfaces() {
+    return List.of("membership");
+  }
+
+  @Override
+  public Deployment deployment(Setup setup) {
+    if (nodes(setup) < 3) {
+      throw new IllegalArgumentException(
+          "--nodes "
+              + setup.nodes()
+              + ": a majority must survive the loss of a node, so at least 3");
+    }
+    Map<String, String> options = new TreeMap<>();
+    options().forEach(option -> options.put(option.name(), setup.option(option.name())));
+    options.put("variant", settings(setup).defect().variant());
+    return PatternTarget.alike(nodes(setup), GossipNode.class, options);
+  }
+
+  private static int nodes(Setup setup) {
+    return setup.nodes() == 0 ? NODES : setup.nodes();
+  }
+
+  private static Settings settings(Setup setup) {
+    return Settings.of(setup.variant(), setup.options());
+  }
+
+  @Override
+  public Client client(String clientInterface, Setup setup) {
+    return new GossipClient();
+  }
+
+  @Override
+  public @Nullable Showing showing(Setup setup) {
+    return new DefectFaults(settings(setup)).showing();
+  }
+
+  @Override
+  public Timing timing(Setup setup) {
+    Duration timeout = settings(setup).timeout();
+    return new Timing(timeout, timeout.multipliedBy(8));
+  }
+
+  /** Long enough for a fault to outlast the bound of its detection. */
+  @Override
+  public Extent extent(Setup setup) {
+    return Extent.of(settings(setup).timeout().multipliedBy(4), 48);
+  }
+
+  @Override
+  public List<Goal> goals() {
+    return Goals.all();
+  }
+
+  @Override
+  public Liveness liveness(Setup setup) {
+    int nodes = nodes(setup);
+    return new Liveness(
+        timing(setup).recovery(), List.of("assign"), false, healed -> healed.size() > nodes / 2);
+  }
+
+  @Override
+  public Map<String, String> selectors(String clientInterface) {
+    return Map.of("$leader", "leader");
+  }
+
+  @Override
+  public List<String> anchors(String clientInterface) {
+    return List.of("assigned");
+  }
+}
