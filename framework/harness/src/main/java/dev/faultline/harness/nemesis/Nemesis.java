@@ -248,6 +248,7 @@ public final class Nemesis {
     }
     if (lease != null) {
       start.put("leaseNanos", lease.toNanos());
+      start.put("forNanos", active.fault.lasting().toNanos());
     }
     log.fault(active.kind(), active.fault.id(), Phase.START, start);
     CompletableFuture<Void> unused =
