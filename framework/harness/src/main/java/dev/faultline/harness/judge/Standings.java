@@ -24,7 +24,13 @@ final class Standings {
 
   /** Rules whose violation is legal when a fault lasts longer than was planned. */
   private static final Set<String> BY_MAGNITUDE =
-      Set.of("lease.belief-exclusive", "lease.minimum-term", "leader.no-overlapping-belief");
+      Set.of(
+          "lease.belief-exclusive",
+          "lease.minimum-term",
+          "leader.no-overlapping-belief",
+          "fd.accuracy",
+          "fd.completeness",
+          "conv.one-leader");
 
   private static final String LIVENESS = "live.";
   private static final String STALENESS = "stale.";
