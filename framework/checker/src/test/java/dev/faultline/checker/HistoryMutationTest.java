@@ -2,6 +2,7 @@ package dev.faultline.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checker.hlc.HlcHistories;
 import dev.faultline.history.History;
 import dev.faultline.history.Operation;
 import java.util.ArrayList;
@@ -383,6 +384,12 @@ final class HistoryMutationTest {
     HISTORIES.put("lease.belief-exclusive", BELIEFS);
     HISTORIES.put("leader.no-overlapping-belief", ELECTION);
     HISTORIES.put("txn.atomic", TRANSACTIONS);
+    for (String rule : List.of("monotonic", "causal", "physical-time", "encoding", "max-offset")) {
+      HISTORIES.put("hlc." + rule, HlcHistories.CLOCKS);
+    }
+    for (String rule : List.of("no-lost-write", "causal", "snapshot")) {
+      HISTORIES.put("mvcc." + rule, HlcHistories.STORE);
+    }
     HISTORIES.put("isolation", ISOLATED);
     HISTORIES.put("events.versions", STORE);
     HISTORIES.put("events.state", STORE);

@@ -31,7 +31,7 @@ record Scenario(
   static final String KEY = "x0";
 
   boolean keyed() {
-    return name.equals("watch");
+    return name.equals("watch") || name.equals("mvcc");
   }
 
   static List<Scenario> all() {
@@ -118,6 +118,9 @@ record Scenario(
             .ending("receive"));
     all.add(made("batches", Channels.batches(), "batch.own-results", "batch.order").ending("read"));
     all.addAll(transactions());
+    all.add(
+        made("mvcc", VersionedKey.store(), "mvcc.no-lost-write", "mvcc.causal", "mvcc.snapshot")
+            .ending("snapshot"));
     return all;
   }
 

@@ -1,0 +1,147 @@
+package dev.faultline.checker.hlc;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.history.Entry;
+import dev.faultline.history.History;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A timestamp that a node issued, with what the node had reported before it. A fact is read when a
+ * rule asks for it, so a history needs only the facts of the rules that judge it.
+ */
+final class ClockEvent {
+  final Entry.Node entry;
+  final Timestamp timestamp;
+
+  /** The last one of the same node, in this or an earlier incarnation. */
+  final @Nullable ClockEvent previous;
+
+  /** The events {@code clock-refused} of this incarnation since the last timestamp. */
+  final List<Entry.Node> refusals;
+
+  private final Entry.@Nullable Node start;
+
+  private ClockEvent(
+      Entry.Node entry,
+      @Nullable ClockEvent previous,
+      List<Entry.Node> refusals,
+      Entry.@Nullable Node start) {
+    this.entry = entry;
+    this.timestamp = Timestamp.of(entry.facts().get("ts"), "ts", entry.index());
+    this.previous = previous;
+    this.refusals = List.copyOf(refusals);
+    this.start = start;
+  }
+
+  /** All of a history, in the order of their lines. */
+  static List<ClockEvent> all(History history, Budget budget) {
+    Map<String, List<Entry.Node>> byNode = new LinkedHashMap<>();
+    for (Entry.Node entry : history.nodeEvents()) {
+      byNode.computeIfAbsent(entry.node(), node -> new ArrayList<>()).add(entry);
+    }
+    List<ClockEvent> events = new ArrayList<>();
+    byNode.values().forEach(entries -> addOfNode(entries, events, budget));
+    events.sort((a, b) -> Long.compare(a.entry.index(), b.entry.index()));
+    return events;
+  }
+
+  private static void addOfNode(List<Entry.Node> entries, List<ClockEvent> events, Budget budget) {
+    entries.sort(
+        Comparator.comparingInt(Entry.Node::incarnation).thenComparingLong(Entry.Node::seq));
+    ClockEvent previous = null;
+    Entry.Node start = null;
+    List<Entry.Node> refusals = new ArrayList<>();
+    int incarnation = 0;
+    for (Entry.Node entry : entries) {
+      budget.poll(events.size());
+      if (entry.incarnation() != incarnation) {
+        incarnation = entry.incarnation();
+        start = null;
+        refusals.clear();
+      }
+      switch (entry.name()) {
+        case "clock-started" -> start = entry;
+        case "clock-refused" -> refusals.add(entry);
+        case "timestamp" -> {
+          previous = new ClockEvent(entry, previous, refusals, start);
+          events.add(previous);
+          refusals.clear();
+        }
+        default -> {}
+      }
+    }
+  }
+
+  /** What the node's physical clock read. */
+  long physical() {
+    return Timestamp.whole(entry.facts().get("physical"), "physical", entry.index());
+  }
+
+  /** The timestamp of the message that the node received; null for a local event. */
+  @Nullable Timestamp received() {
+    return Timestamp.find(entry.facts(), "received", entry.index());
+  }
+
+  /** The timestamp as one number, which may be unsigned. */
+  Number packed() {
+    Object value = entry.facts().get("packed");
+    Number packed = OperationValues.whole(value);
+    if (packed == null) {
+      throw Timestamp.malformed(value, "packed", entry.index(), "a whole number");
+    }
+    return packed;
+  }
+
+  /** A fact of this incarnation's {@code clock-started}; null if it was not reported. */
+  @Nullable Long setting(String name) {
+    if (start == null || start.facts().get(name) == null) {
+      return null;
+    }
+    return Timestamp.whole(start.facts().get(name), name, start.index());
+  }
+
+  boolean isFirstOfIncarnation() {
+    return previous == null || previous.entry.incarnation() != entry.incarnation();
+  }
+
+  /** The highest of its physical time, the time received, and that of the previous timestamp. */
+  long leastTime() {
+    Timestamp received = received();
+    long time = received == null ? physical() : Math.max(physical(), received.time());
+    return previous == null ? time : Math.max(time, previous.timestamp.time());
+  }
+
+  /**
+   * The same as {@link #leastTime}, except after a start: a clock may resume at its stored bound.
+   * If a restarted node reports none, events that were lost in the crash can justify any time.
+   */
+  long greatestTime() {
+    if (!isFirstOfIncarnation()) {
+      return leastTime();
+    }
+    Long bound = setting("bound");
+    if (bound != null) {
+      return Math.max(bound, leastTime());
+    }
+    return entry.incarnation() > 1 ? Long.MAX_VALUE : leastTime();
+  }
+
+  Witness.Step step(@Nullable String remark) {
+    Timestamp received = received();
+    return step(
+        entry,
+        (received == null ? "" : "receives " + received + ", ") + "issues " + timestamp,
+        remark);
+  }
+
+  static Witness.Step step(Entry.Node entry, String text, @Nullable String remark) {
+    return new Witness.Step(entry.index(), entry.time(), entry.time(), entry.node(), text, remark);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.faultline.checker.hlc;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.CheckerFactory;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.history.History;
+import dev.faultline.json.JsonException;
+import dev.faultline.json.JsonView;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Makes the checkers of this package. None has parameters. */
+public final class HlcFactory implements CheckerFactory {
+  private final List<Checker> checkers =
+      List.of(
+          new RuleChecker(
+              new Property(
+                  "hlc.monotonic", "the timestamps of a node increase, also across restarts"),
+              (history, budget) -> ClockRules.monotonic(ClockEvent.all(history, budget)),
+              TimestampMutations.repeated()),
+          new RuleChecker(
+              new Property(
+                  "hlc.causal", "a message is received at a higher timestamp than it was sent"),
+              (history, budget) -> ClockRules.causal(ClockEvent.all(history, budget)),
+              TimestampMutations.unmerged()),
+          new RuleChecker(
+              new Property(
+                  "hlc.physical-time",
+                  "a timestamp has the highest physical time of its causal past"),
+              (history, budget) -> ClockRules.physicalTime(ClockEvent.all(history, budget)),
+              TimestampMutations.shifted()),
+          new RuleChecker(
+              new Property(
+                  "hlc.encoding", "timestamps keep their order when they are packed into numbers"),
+              (history, budget) -> ClockRules.encoding(ClockEvent.all(history, budget)),
+              TimestampMutations.mispacked()),
+          new RuleChecker(
+              new Property(
+                  "hlc.max-offset",
+                  "a timestamp beyond the maximum offset is refused and moves no clock"),
+              (history, budget) -> ClockRules.maxOffset(ClockEvent.all(history, budget)),
+              TimestampMutations.beyondOffset()),
+          new RuleChecker(
+              new Property(
+                  "mvcc.no-lost-write",
+                  "an acknowledged write is never replaced by what came before it"),
+              (history, budget) -> new MvccRules(history, budget).noLostWrite(),
+              MvccMutations.lost()),
+          new RuleChecker(
+              new Property(
+                  "mvcc.causal",
+                  "a write comes after its context, and a read includes its context"),
+              (history, budget) -> new MvccRules(history, budget).causal(),
+              MvccMutations.beforeContext()),
+          new RuleChecker(
+              new Property(
+                  "mvcc.snapshot",
+                  "a read at a timestamp always returns the newest versions up to it"),
+              (history, budget) -> new MvccRules(history, budget).snapshot(),
+              MvccMutations.wrongSnapshots()));
+
+  @Override
+  public List<Property> properties() {
+    return checkers.stream().map(Checker::property).toList();
+  }
+
+  @Override
+  public Checker create(String property, JsonView params) {
+    params.only(Set.of());
+    for (Checker checker : checkers) {
+      if (checker.property().id().equals(property)) {
+        return checker;
+      }
+    }
+    throw params.error("no property '" + property + "' here");
+  }
+
+  /** A rule whose verdict is unknown if an entry has the wrong shape or the budget runs out. */
+  private record RuleChecker(
+      Property property, BiFunction<History, Budget, Verdict> rule, List<HistoryMutation> mutations)
+      implements Checker {
+    @Override
+    public Verdict check(History history, Budget budget) {
+      try {
+        return rule.apply(history, budget);
+      } catch (JsonException e) {
+        return new Verdict.Unknown(
+            String.valueOf(e.getMessage()),
+            "record it as docs/checkers.md says for " + property.id());
+      } catch (Budget.Spent e) {
+        return new Verdict.Unknown("the " + e.what() + " ended the check", "raise --check-time");
+      }
+    }
+  }
+}

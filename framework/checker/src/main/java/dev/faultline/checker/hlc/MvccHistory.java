@@ -1,0 +1,171 @@
+package dev.faultline.checker.hlc;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.json.Json;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations {@code put}, {@code get} and {@code snapshot} of a history, as versions of keys.
+ */
+final class MvccHistory {
+  /**
+   * A value of a key at a timestamp.
+   *
+   * @param source the operation whose answer has this timestamp: the put, or a read
+   */
+  record Version(String key, String value, Timestamp timestamp, Operation source) {
+    @Override
+    public String toString() {
+      return key + " = " + value + " at " + timestamp;
+    }
+  }
+
+  /**
+   * What a read returned for one key.
+   *
+   * @param version null if it returned none
+   */
+  record KeyRead(Operation op, Timestamp at, String key, @Nullable Version version) {
+    String result() {
+      return version == null ? "no version of " + key : version.toString();
+    }
+  }
+
+  /** The versions of the puts that were {@code ok}. */
+  final List<Version> acknowledged = new ArrayList<>();
+
+  /** A snapshot counts as a read of every key. */
+  final List<KeyRead> reads = new ArrayList<>();
+
+  private final Map<String, Map<String, Operation>> puts = new LinkedHashMap<>();
+  private final Map<String, NavigableMap<Timestamp, List<Version>>> versions = new HashMap<>();
+  private final Map<Integer, Version> versionOfPut = new HashMap<>();
+
+  /**
+   * Reads a history.
+   *
+   * @throws JsonException if an operation has the wrong shape, or a value is put twice
+   */
+  MvccHistory(History history, Budget budget) {
+    for (Operation op : history.operations()) {
+      budget.poll(op.id());
+      if (op.f().equals("put") && op.outcome() != Outcome.FAIL) {
+        addPut(op);
+      }
+    }
+    for (Operation op : history.operations()) {
+      budget.poll(op.id());
+      if (isRead(op)) {
+        addRead(op);
+      }
+    }
+  }
+
+  static boolean isRead(Operation op) {
+    return op.ok() && (op.f().equals("get") || op.f().equals("snapshot"));
+  }
+
+  /** The timestamp that an operation was asked to come after; null for none. */
+  static @Nullable Timestamp context(Operation op) {
+    return Timestamp.find(op.input(), "after", op.invoked());
+  }
+
+  private void addPut(Operation op) {
+    String key = String.valueOf(op.key());
+    Object value = Timestamp.member(op.input(), "value");
+    if (value == null
+        || puts.computeIfAbsent(key, k -> new HashMap<>()).put(text(value), op) != null) {
+      throw Timestamp.malformed(value, "value", op.invoked(), "a value that is new for the key");
+    }
+    if (op.ok()) {
+      Version version = new Version(key, text(value), answered(op), op);
+      acknowledged.add(version);
+      addVersion(op, version);
+    }
+  }
+
+  private void addRead(Operation op) {
+    Timestamp at = answered(op);
+    Object state = Timestamp.member(op.output(), "state");
+    if (!(state instanceof List<?> rows)) {
+      throw Timestamp.malformed(state, "state", op.returned(), "a list of versions");
+    }
+    Set<String> returned = new HashSet<>();
+    for (Object row : rows) {
+      if (!(row instanceof List<?> cells) || cells.size() != 3) {
+        throw Timestamp.malformed(row, "state", op.returned(), "[key, value, timestamp]");
+      }
+      String key = String.valueOf(cells.get(0));
+      Version version =
+          new Version(
+              key, text(cells.get(1)), Timestamp.of(cells.get(2), "state", op.returned()), op);
+      returned.add(key);
+      reads.add(new KeyRead(op, at, key, version));
+      Operation put = putOf(version);
+      if (put != null) {
+        addVersion(put, version);
+      }
+    }
+    for (String key : op.f().equals("get") ? Set.of(String.valueOf(op.key())) : puts.keySet()) {
+      if (!returned.contains(key)) {
+        reads.add(new KeyRead(op, at, key, null));
+      }
+    }
+  }
+
+  private void addVersion(Operation put, Version version) {
+    if (versionOfPut.putIfAbsent(put.id(), version) == null) {
+      versions
+          .computeIfAbsent(version.key(), k -> new TreeMap<>())
+          .computeIfAbsent(version.timestamp(), t -> new ArrayList<>())
+          .add(version);
+    }
+  }
+
+  private static Timestamp answered(Operation op) {
+    return Timestamp.of(Timestamp.member(op.output(), "at"), "at", op.returned());
+  }
+
+  private static String text(@Nullable Object value) {
+    return value instanceof Long ? value.toString() : Json.write(OperationValues.plain(value));
+  }
+
+  /** The put of this key and value; null if there is none, or it failed. */
+  @Nullable Operation putOf(Version version) {
+    return puts.getOrDefault(version.key(), Map.of()).get(version.value());
+  }
+
+  /** This value as its put acknowledged it, or else as it was first read. */
+  Version original(Version version) {
+    Operation put = putOf(version);
+    return put == null ? version : versionOfPut.getOrDefault(put.id(), version);
+  }
+
+  /** The known versions above the one that a read returned, up to a timestamp; the newest first. */
+  List<Version> missedBy(KeyRead read, Timestamp upTo) {
+    NavigableMap<Timestamp, List<Version>> ofKey =
+        versions.getOrDefault(read.key(), Collections.emptyNavigableMap());
+    Version returned = read.version();
+    List<Version> missed = new ArrayList<>();
+    var next = ofKey.floorEntry(upTo);
+    while (next != null && (returned == null || next.getKey().isAfter(returned.timestamp()))) {
+      missed.addAll(next.getValue());
+      next = ofKey.lowerEntry(next.getKey());
+    }
+    return missed;
+  }
+}

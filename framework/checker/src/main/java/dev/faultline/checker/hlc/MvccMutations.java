@@ -1,0 +1,81 @@
+package dev.faultline.checker.hlc;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.hlc.MvccHistory.KeyRead;
+import dev.faultline.checker.hlc.MvccHistory.Version;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Seeded mistakes in the answers of a versioned store. */
+final class MvccMutations {
+  private MvccMutations() {}
+
+  static List<HistoryMutation> lost() {
+    return List.of(new HistoryMutation("lost versions", MvccMutations::loseVersion));
+  }
+
+  static List<HistoryMutation> beforeContext() {
+    return List.of(new HistoryMutation("ignored contexts", MvccMutations::ignoreContext));
+  }
+
+  static List<HistoryMutation> wrongSnapshots() {
+    return List.of(new HistoryMutation("snapshots that lack a key", MvccMutations::omitKey));
+  }
+
+  /** No read returns an acknowledged version; that stays unseen if none did anyway. */
+  private static @Nullable History loseVersion(History history, RandomGenerator random) {
+    MvccHistory store = new MvccHistory(history, Budget.standard());
+    Version lost = HistoryMutation.pick(store.acknowledged, random);
+    if (lost == null) {
+      return null;
+    }
+    Map<Operation, Object> answers = new HashMap<>();
+    for (KeyRead read : store.reads) {
+      Version version = read.version();
+      if (version != null && store.original(version).equals(lost)) {
+        answers.put(read.op(), answerWithout(read));
+      }
+    }
+    return HistoryMutation.answering(history, answers);
+  }
+
+  private static @Nullable History ignoreContext(History history, RandomGenerator random) {
+    Operation op =
+        HistoryMutation.pick(
+            history.operations(o -> o.ok() && MvccHistory.context(o) != null), random);
+    if (op == null) {
+      return null;
+    }
+    Map<String, @Nullable Object> answer = JsonView.of("answer", op.output()).map();
+    answer.put("at", Objects.requireNonNull(MvccHistory.context(op)).time() - 1);
+    return HistoryMutation.answering(history, Map.of(op, answer));
+  }
+
+  private static @Nullable History omitKey(History history, RandomGenerator random) {
+    List<KeyRead> reads = new MvccHistory(history, Budget.standard()).reads;
+    KeyRead read =
+        HistoryMutation.pick(reads.stream().filter(r -> r.version() != null).toList(), random);
+    return read == null
+        ? null
+        : HistoryMutation.answering(history, Map.of(read.op(), answerWithout(read)));
+  }
+
+  private static Map<String, Object> answerWithout(KeyRead read) {
+    List<@Nullable Object> rows = new ArrayList<>();
+    for (JsonView row : JsonView.of("answer", read.op().output()).get("state").list()) {
+      if (!String.valueOf(row.list().getFirst().value()).equals(read.key())) {
+        rows.add(row.value());
+      }
+    }
+    return Map.of("at", read.at().toJson(), "state", rows);
+  }
+}

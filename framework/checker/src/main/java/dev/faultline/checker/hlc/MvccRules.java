@@ -1,0 +1,219 @@
+package dev.faultline.checker.hlc;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.hlc.MvccHistory.KeyRead;
+import dev.faultline.checker.hlc.MvccHistory.Version;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What clients may see of a store that keeps versions by timestamp (multiversion concurrency
+ * control). Real time alone orders nothing here: a read without a context may be stale. A put with
+ * an unknown outcome counts once a read has returned it. Each rule takes O(n log n) for n puts and
+ * reads of keys in a history that keeps all three, and at most O(n² log n) in others.
+ */
+final class MvccRules {
+  private final MvccHistory store;
+  private final Budget budget;
+
+  MvccRules(History history, Budget budget) {
+    this.store = new MvccHistory(history, budget);
+    this.budget = budget;
+  }
+
+  /**
+   * A read that began after a put was acknowledged, at or above its timestamp, returns neither a
+   * lower version nor one from the context of the put.
+   */
+  Verdict noLostWrite() {
+    List<Version> misordered =
+        store.acknowledged.stream().filter(put -> isInContext(put, put.source())).toList();
+    Map<String, Version> firstPuts = new HashMap<>();
+    store.acknowledged.forEach(put -> firstPuts.putIfAbsent(put.key(), put));
+    long examined = 0;
+    for (KeyRead read : store.reads) {
+      budget.poll();
+      Version first = firstPuts.get(read.key());
+      examined += first != null && covers(read, first) ? 1 : 0;
+      for (Version put : store.missedBy(read, read.at())) {
+        if (covers(read, put)) {
+          return invalid(
+              "missing",
+              "The write of %s was acknowledged, but a later read at %s returned %s."
+                  .formatted(put, read.at(), read.result()),
+              step(put, null),
+              step(read, "lacks the write of " + put.value()));
+        }
+      }
+      Version returned = read.version();
+      if (returned == null) {
+        continue;
+      }
+      for (Version put : misordered) {
+        Version old = store.original(returned);
+        if (covers(read, put)
+            && old.source().precedes(put.source())
+            && isInContext(old, put.source())) {
+          return invalid(
+              "older-write-wins",
+              "%s = %s was written after %s = %s and acknowledged, but got no higher timestamp, so a later read still returned %s."
+                  .formatted(put.key(), put.value(), old.key(), old.value(), old.value()),
+              step(old, null),
+              step(put, "its context includes the write of " + old.value()),
+              step(read, "the write of " + put.value() + " is lost"));
+        }
+      }
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  private static boolean covers(KeyRead read, Version put) {
+    return put.source().f().equals("put")
+        && put.key().equals(read.key())
+        && put.source().precedes(read.op())
+        && !put.timestamp().isAfter(read.at());
+  }
+
+  private static boolean isInContext(Version version, Operation op) {
+    Timestamp context = MvccHistory.context(op);
+    return context != null && !version.timestamp().isAfter(context);
+  }
+
+  /** A put is above its context. A read is not below it, and lacks no version known within it. */
+  Verdict causal() {
+    long examined = 0;
+    for (KeyRead read : store.reads) {
+      budget.poll();
+      Timestamp context = MvccHistory.context(read.op());
+      if (context == null) {
+        continue;
+      }
+      examined++;
+      for (Version missed : store.missedBy(read, context)) {
+        if (missed.source().precedes(read.op())) {
+          return invalid(
+              "stale-read",
+              "A read with the context %s, which includes %s, returned %s."
+                  .formatted(context, missed, read.result()),
+              step(missed, null),
+              step(read, "lacks the write of " + missed.value()));
+        }
+      }
+      if (context.isAfter(read.at())) {
+        return invalid(
+            "read-before-context",
+            "A read with the context %s was served at the lower timestamp %s."
+                .formatted(context, read.at()),
+            step(read, "below its context"));
+      }
+    }
+    for (Version put : store.acknowledged) {
+      Timestamp context = MvccHistory.context(put.source());
+      examined += context == null ? 0 : 1;
+      if (isInContext(put, put.source())) {
+        return invalid(
+            "write-before-context",
+            "A write with the context %s got the timestamp %s, which is not higher."
+                .formatted(context, put.timestamp()),
+            step(put, "not above its context"));
+      }
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  /**
+   * A read returns the highest version up to its timestamp, among all that the history ever shows.
+   * Of versions with equal timestamps any may win, but the same one in every read.
+   */
+  Verdict snapshot() {
+    Map<List<Object>, Version> winners = new HashMap<>();
+    for (KeyRead read : store.reads) {
+      budget.poll();
+      Timestamp asked = Timestamp.find(read.op().input(), "at", read.op().invoked());
+      if (asked != null && !asked.equals(read.at())) {
+        return invalid(
+            "other-timestamp",
+            "A read at %s was served at %s.".formatted(asked, read.at()),
+            step(read, "asked for " + asked));
+      }
+      Version returned = read.version();
+      Verdict wrong = returned == null ? null : wrongVersion(read, returned, winners);
+      if (wrong != null) {
+        return wrong;
+      }
+      List<Version> missed = store.missedBy(read, read.at());
+      if (!missed.isEmpty()) {
+        return invalid(
+            "not-a-prefix",
+            "A read at %s returned %s, but the newest version up to that timestamp is %s."
+                .formatted(read.at(), read.result(), missed.getFirst()),
+            step(read, null),
+            step(missed.getFirst(), "belongs to the snapshot"));
+      }
+    }
+    return new Verdict.Valid(store.reads.size());
+  }
+
+  private @Nullable Verdict wrongVersion(
+      KeyRead read, Version returned, Map<List<Object>, Version> winners) {
+    Operation put = store.putOf(returned);
+    if (put == null || read.op().precedes(put)) {
+      return invalid(
+          "phantom",
+          "A read returned %s, which nobody had written.".formatted(returned),
+          step(read, "no such write"));
+    }
+    if (returned.timestamp().isAfter(read.at())) {
+      return invalid(
+          "future-version",
+          "A read at %s returned the later version %s.".formatted(read.at(), returned),
+          step(read, "above the timestamp of the read"));
+    }
+    Version original = store.original(returned);
+    if (!original.timestamp().equals(returned.timestamp())) {
+      return invalid(
+          "two-timestamps",
+          "The write of %s was also read with the timestamp %s."
+              .formatted(original, returned.timestamp()),
+          step(original, null),
+          step(read, "another timestamp"));
+    }
+    Version winner = winners.putIfAbsent(List.of(returned.key(), returned.timestamp()), returned);
+    if (winner != null && !winner.value().equals(returned.value())) {
+      return invalid(
+          "not-repeatable",
+          "One read returned %s, and another the value %s with the same timestamp."
+              .formatted(winner, returned.value()),
+          step(winner, null),
+          step(read, "another value"));
+    }
+    return null;
+  }
+
+  private static Witness.Step step(Version version, @Nullable String remark) {
+    String f = version.source().f();
+    return Witness.Step.of(version.source(), f + (f.equals("put") ? " " : " → ") + version, remark);
+  }
+
+  private static Witness.Step step(KeyRead read, @Nullable String remark) {
+    Version version = read.version();
+    String result = version == null ? read.result() : read.key() + " = " + version.value();
+    return Witness.Step.of(read.op(), read.op().f() + " at " + read.at() + " → " + result, remark);
+  }
+
+  private static Verdict invalid(String clause, String sentence, Witness.Step... steps) {
+    return new Verdict.Invalid(
+        clause,
+        new Witness(
+            sentence,
+            Stream.of(steps).sorted(Comparator.comparingLong(Witness.Step::index)).toList()));
+  }
+}

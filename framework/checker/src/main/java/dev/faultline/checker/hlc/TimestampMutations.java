@@ -1,0 +1,74 @@
+package dev.faultline.checker.hlc;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.HistoryMutation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Seeded mistakes in the events of clocks: each changes one fact of one timestamp. */
+final class TimestampMutations {
+  private TimestampMutations() {}
+
+  static List<HistoryMutation> repeated() {
+    return List.of(
+        changing(
+            "timestamps issued twice",
+            "ts",
+            e -> e.previous == null ? null : e.previous.timestamp.toJson()));
+  }
+
+  static List<HistoryMutation> unmerged() {
+    return List.of(
+        changing("receipts without an increment", "ts", e -> e.entry.facts().get("received")));
+  }
+
+  static List<HistoryMutation> shifted() {
+    return List.of(
+        changing("clocks that fall behind", "ts", e -> List.of(e.timestamp.time() - 1, 0L)),
+        changing("clocks that run ahead", "ts", e -> List.of(e.timestamp.time() + 1, 0L)));
+  }
+
+  static List<HistoryMutation> mispacked() {
+    return List.of(
+        changing(
+            "timestamps packed alike",
+            "packed",
+            e -> e.previous == null ? null : e.previous.entry.facts().get("packed")));
+  }
+
+  static List<HistoryMutation> beyondOffset() {
+    return List.of(
+        changing(
+            "timestamps accepted beyond the offset",
+            "received",
+            e -> {
+              Long limit = e.setting("maxOffset");
+              return limit == null ? null : List.of(e.physical() + limit + 1, 0L);
+            }));
+  }
+
+  private interface WrongFact {
+    /** The value to report instead; null if this event is no place for the mistake. */
+    @Nullable Object of(ClockEvent event);
+  }
+
+  private static HistoryMutation changing(String what, String fact, WrongFact wrong) {
+    return new HistoryMutation(
+        what,
+        (history, random) -> {
+          List<ClockEvent> places =
+              ClockEvent.all(history, Budget.standard()).stream()
+                  .filter(e -> wrong.of(e) != null)
+                  .toList();
+          ClockEvent event = HistoryMutation.pick(places, random);
+          if (event == null) {
+            return null;
+          }
+          Map<String, @Nullable Object> facts = new LinkedHashMap<>(event.entry.facts());
+          facts.put(fact, wrong.of(event));
+          return HistoryMutation.reporting(history, event.entry, event.entry.name(), facts);
+        });
+  }
+}

@@ -1,0 +1,98 @@
+package dev.faultline.checker.hlc;
+
+import static dev.faultline.checker.hlc.HlcHistories.STORE;
+import static dev.faultline.checker.hlc.HlcHistories.verdict;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class MvccRulesTest {
+  /** The key has the value 1 from the timestamp 10 on, and 2 from [20,1] on. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          no-lost-write | {}               | 20 | ["x",1,10]     | valid 2
+          no-lost-write | {}               | 21 | ["x",1,10]     | missing
+          no-lost-write | {}               | 10 | ``             | missing
+          causal        | {"after":20}     | 21 | ["x",1,10]     | valid 3
+          causal        | {"after":[20,1]} | 21 | ["x",1,10]     | stale-read
+          causal        | {"after":15}     | 14 | ["x",1,10]     | read-before-context
+          snapshot      | {"at":9}         | 9  | ``             | valid 2
+          snapshot      | {"at":10}        | 10 | ["x",1,10]     | valid 2
+          snapshot      | {"at":10}        | 10 | ``             | not-a-prefix
+          snapshot      | {"at":10}        | 11 | ["x",1,10]     | other-timestamp
+          snapshot      | {}               | 20 | ["x",2,[20,1]] | future-version
+          snapshot      | {}               | 30 | ["x",2,25]     | two-timestamps
+          snapshot      | {}               | 30 | ["x",3,25]     | phantom
+          """)
+  void theNextReadIsJudged(String rule, String input, int at, String row, String expected) {
+    assertThat(verdict("mvcc." + rule, STORE + snapshot(input, at, row))).isEqualTo(expected);
+  }
+
+  @Test
+  void aWriteMayLoseOnlyToOneOutsideItsContext() {
+    String concurrent = put(1, 0, 20) + put(2, 14, 15) + read(30, 1, 20);
+    String later = put(1, 0, 20) + put(2, 20, 15) + read(30, 1, 20);
+    assertThat(verdict("mvcc.no-lost-write", concurrent)).isEqualTo("valid 1");
+    assertThat(verdict("mvcc.causal", concurrent)).isEqualTo("valid 2");
+    assertThat(verdict("mvcc.no-lost-write", later)).isEqualTo("older-write-wins");
+    assertThat(verdict("mvcc.causal", later)).isEqualTo("write-before-context");
+  }
+
+  @Test
+  void aLaterWriteMustStayAboveASnapshot() {
+    String before = put(1, 0, 10) + read(20, 1, 10);
+    assertThat(verdict("mvcc.snapshot", before + put(2, 0, 21))).isEqualTo("valid 1");
+    assertThat(verdict("mvcc.snapshot", before + put(2, 0, 20))).isEqualTo("not-a-prefix");
+    assertThat(verdict("mvcc.no-lost-write", before + put(2, 0, 20))).isEqualTo("valid 1");
+  }
+
+  @Test
+  void aTieIsAlwaysBrokenInTheSameWay() {
+    String tie = put(1, 0, 10) + put(2, 0, 10) + read(20, 1, 10);
+    assertThat(verdict("mvcc.snapshot", tie + read(20, 1, 10))).isEqualTo("valid 2");
+    assertThat(verdict("mvcc.snapshot", tie + read(20, 2, 10))).isEqualTo("not-repeatable");
+  }
+
+  @Test
+  void aWriteWithAnUnknownOutcomeCountsOnceItIsRead() {
+    String unknown =
+        put(1, 0, 10)
+            + "p5 invoke put key=x {\"value\":2}\np5 info put key=x !timeout\n"
+            + read(20, 1, 10);
+    assertThat(verdict("mvcc.snapshot", unknown + read(30, 2, 21))).isEqualTo("valid 2");
+    assertThat(verdict("mvcc.snapshot", unknown + read(30, 2, 19))).isEqualTo("not-a-prefix");
+    assertThat(verdict("mvcc.snapshot", unknown.replace("info", "fail") + read(30, 2, 21)))
+        .isEqualTo("phantom");
+  }
+
+  @Test
+  void aValueIsNotReadBeforeItsWriteBegins() {
+    assertThat(verdict("mvcc.snapshot", read(20, 1, 10) + put(1, 0, 10))).isEqualTo("phantom");
+  }
+
+  @Test
+  void aValueThatIsPutTwiceDecidesNothing() {
+    assertThat(verdict("mvcc.snapshot", put(1, 0, 10) + put(1, 0, 20)))
+        .isEqualTo("entry 2 has 1 in 'value', want a value that is new for the key");
+  }
+
+  private static String put(int value, int after, int at) {
+    return "p0 invoke put key=x {\"value\":%d,\"after\":%d}\np0 ok put key=x {\"at\":%d}\n"
+        .formatted(value, after, at);
+  }
+
+  private static String read(int at, int value, int timestamp) {
+    return snapshot("{}", at, "[\"x\",%d,%d]".formatted(value, timestamp));
+  }
+
+  private static String snapshot(String input, int at, String row) {
+    return "p2 invoke snapshot %s\np2 ok snapshot {\"at\":%d,\"state\":[%s]}\n"
+        .formatted(input, at, row);
+  }
+}
