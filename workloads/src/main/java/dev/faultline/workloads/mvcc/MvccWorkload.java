@@ -1,0 +1,170 @@
+package dev.faultline.workloads.mvcc;
+
+import dev.faultline.harness.Target.Option;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generator.Completed;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.history.Outcome;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Clients write and read a key-value store that keeps versions by timestamp. They pass the
+ * timestamps of answers on to each other, so that what one node answered is the context of a
+ * request to another. Snapshots are read at recent timestamps, often several times at the same. At
+ * the end a snapshot is read at every node.
+ */
+public final class MvccWorkload implements Workload {
+  private static final double RATE = 100;
+  private static final Duration RETRY = Duration.ofMillis(300);
+
+  /** How many timestamps of answers the clients remember. */
+  private static final int REMEMBERED = 8;
+
+  @Override
+  public String id() {
+    return "mvcc";
+  }
+
+  @Override
+  public String summary() {
+    return "write and read versions with a causal context, and read snapshots at timestamps";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    return new Interface(
+        "mvcc",
+        List.of(
+            new Function(
+                "put",
+                "{value, after: the context, a timestamp or null}",
+                "{at: the timestamp of the version}",
+                "it was not stored and never will be"),
+            new Function(
+                "get",
+                "{after}",
+                "{at: the timestamp of the read, state: [[key, value, timestamp]] or []}",
+                "any"),
+            new Function(
+                "snapshot",
+                "{at: a timestamp}; without one, the node's present",
+                "as `get`, with the newest version of every key up to `at`",
+                "any")));
+  }
+
+  @Override
+  public List<Option> options() {
+    return List.of(
+        new Option("keys", "2", List.of(), "number of keys: k1, k2, …"), WorkloadSupport.load());
+  }
+
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    return WorkloadSupport.clients(plan, 2, "worker");
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    List<String> keys = WorkloadSupport.keys(plan, "k");
+    Generators.Asker<List<Object>> asker =
+        (recent, client, random, n) -> ask(client.client(), keys, recent, random, n);
+    return WorkloadSupport.loaded(
+        plan,
+        "mvcc/pace",
+        RATE,
+        Generators.learning("mvcc", List.of(), asker, MvccWorkload::remember));
+  }
+
+  private static Ask ask(
+      String client, List<String> keys, List<Object> recent, RandomGenerator random, long n) {
+    String key = keys.get(random.nextInt(keys.size()));
+    // Requests without a context are served also while a wrong clock has all contexts refused.
+    Object context = recent.isEmpty() || random.nextInt(4) == 0 ? null : recent.getLast();
+    return switch (random.nextInt(4)) {
+      case 0 -> new Ask(client, "get", key, input("after", context));
+      case 1 ->
+          new Ask(
+              client,
+              "snapshot",
+              null,
+              input("at", context == null ? null : recent.get(random.nextInt(recent.size()))));
+      default -> put(client, key, n + 1, context);
+    };
+  }
+
+  private static Ask put(String client, String key, long value, @Nullable Object context) {
+    Map<String, @Nullable Object> input = input("value", value);
+    input.put("after", context);
+    return new Ask(client, "put", key, input);
+  }
+
+  private static Map<String, @Nullable Object> input(String name, @Nullable Object value) {
+    Map<String, @Nullable Object> input = new LinkedHashMap<>();
+    input.put(name, value);
+    return input;
+  }
+
+  private static List<Object> remember(List<Object> recent, Completed done) {
+    Object at = done.output() instanceof Map<?, ?> answer ? answer.get("at") : null;
+    if (done.outcome() != Outcome.OK || at == null || recent.contains(at)) {
+      return recent;
+    }
+    List<Object> next = new ArrayList<>(recent);
+    next.add(at);
+    return List.copyOf(next.subList(Math.max(0, next.size() - REMEMBERED), next.size()));
+  }
+
+  /** The snapshot of the node whose clock is furthest ahead includes every write. */
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    int tries = Math.toIntExact(plan.timing().recovery().dividedBy(RETRY) + 1);
+    return Generators.finalReads(
+        WorkloadSupport.onePerNode(clients(plan)),
+        "snapshot",
+        Arrays.asList((Object) null),
+        tries,
+        RETRY);
+  }
+
+  @Override
+  public Generator progressGenerator(Plan plan) {
+    return WorkloadSupport.eachUntilOk(
+        clients(plan),
+        "mvcc/progress",
+        i ->
+            List.of(
+                (c, random, n) -> put(c.client(), "k1", WorkloadSupport.far(i) + n, null),
+                Generators.call("get", "k1", null)));
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    return List.of(
+        CheckerSpec.of("mvcc.no-lost-write"),
+        CheckerSpec.of("mvcc.causal"),
+        CheckerSpec.of("mvcc.snapshot"));
+  }
+
+  /** Operations conflict by their timestamps, so they need not overlap in real time. */
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading("get", "snapshot").pairs(0);
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return WorkloadSupport.patience(plan);
+  }
+}
