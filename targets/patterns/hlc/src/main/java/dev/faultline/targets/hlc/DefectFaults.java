@@ -1,0 +1,52 @@
+package dev.faultline.targets.hlc;
+
+import dev.faultline.harness.Target.Showing;
+import dev.faultline.spec.Anchor;
+import dev.faultline.spec.Fault;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The faults that show each defect: the wall clock of one node is ahead for a while. */
+final class DefectFaults {
+  private static final String NODE = "n1";
+  private static final Duration BEGIN = Duration.ofSeconds(1);
+  private static final Duration MOMENT = Duration.ofMillis(100);
+  private static final int ROUNDS = 4;
+
+  /** More than a process needs to restart. */
+  private static final Duration RESTART_STEP = Duration.ofSeconds(2);
+
+  private DefectFaults() {}
+
+  static @Nullable Showing of(Defect defect, Duration maxOffset) {
+    return switch (defect) {
+      case NONE -> null;
+      case NOW_WINS_TIE, COUNTER_IN_HIGH_BITS -> Showing.without(Duration.ofSeconds(8));
+      case WALL_CLOCK_LWW, NO_RECEIVE_MERGE, COUNTER_WRAP ->
+          ahead(maxOffset.multipliedBy(3).dividedBy(5));
+      case NO_MAX_OFFSET -> ahead(maxOffset.multipliedBy(2));
+      case NO_PERSIST -> restartAfterStepBack();
+    };
+  }
+
+  private static Showing ahead(Duration offset) {
+    Fault step = step(offset);
+    return new Showing(List.of(step), BEGIN.plus(step.lasting()).plusSeconds(1), ROUNDS);
+  }
+
+  /** The clock steps back when its fault ends, and the node restarts before it has caught up. */
+  private static Showing restartAfterStepBack() {
+    Fault step = step(RESTART_STEP);
+    Duration end = BEGIN.plus(step.lasting());
+    Fault kill = new Fault.Kill("f2", new Anchor.At(end.plus(MOMENT)), MOMENT, NODE);
+    return new Showing(List.of(step, kill), end.plus(RESTART_STEP).plusSeconds(1), ROUNDS);
+  }
+
+  /** Lasts long enough to take effect also through the path to a time server. */
+  private static Fault step(Duration offset) {
+    Duration lasting = offset.multipliedBy(3).plusSeconds(2);
+    return new Fault.Clock(
+        "f1", new Anchor.At(BEGIN), lasting, NODE, offset, 0, null, Fault.Means.STEERED);
+  }
+}

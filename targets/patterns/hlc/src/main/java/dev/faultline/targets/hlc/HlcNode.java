@@ -1,0 +1,204 @@
+package dev.faultline.targets.hlc;
+
+import dev.faultline.json.JsonView;
+import dev.faultline.node.Env;
+import dev.faultline.node.Journal;
+import dev.faultline.node.Message;
+import dev.faultline.node.Node;
+import dev.faultline.node.Timers;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node of a versioned key-value store: a write goes to one node, and a read asks all.
+ *
+ * <pre>
+ * put   the node stores a version, with a timestamp above the client's context
+ * read  the node sends scan to all others, and answers with the newest version of each key
+ * scan  the node moves its clock past the read, and returns its versions up to the read's timestamp
+ * </pre>
+ *
+ * <p>After a scan a node issues only higher timestamps, so a snapshot never changes. To keep that
+ * promise after a restart, it stores a bound above its timestamps. No message or event leaves the
+ * node before the bound and the versions that it depends on are durable.
+ */
+public final class HlcNode implements Node {
+  /** How long a read waits for the other nodes. */
+  static final Duration READ_TIMEOUT = Duration.ofMillis(300);
+
+  /** The version of each put, by client and message id, since a request may arrive twice. */
+  private final Map<String, List<?>> puts = new LinkedHashMap<>();
+
+  private final Map<String, Read> reads = new LinkedHashMap<>();
+  private Env env;
+  private Defect defect;
+  private HybridClock clock;
+  private GroupCommit log;
+  private VersionStore store;
+  private long maxOffset;
+  private long bound;
+  private long readCount;
+
+  /** A read that waits for the rows of every node. */
+  private record Read(
+      String client,
+      Message request,
+      Timestamp at,
+      Map<String, List<?>> rows,
+      Timers.Timer timer) {}
+
+  @Override
+  public void start(Env env) {
+    this.env = env;
+    defect = Defect.of(env.config().option("variant"));
+    maxOffset = Long.parseLong(env.config().option("maxOffsetMillis"));
+    store = new VersionStore(defect);
+    Journal journal = new Journal(env.disk(), "versions");
+    for (JsonView record : journal.found()) {
+      JsonView put = record.find("put");
+      if (put == null) {
+        bound = record.get("bound").integer();
+      } else {
+        apply(put.list().get(0).string(), list(put.list().get(1).value()));
+      }
+    }
+    log = new GroupCommit(journal, env.timers());
+    clock = new HybridClock(defect, maxOffset, bound);
+    env.event("clock-started", "maxOffset", maxOffset, "bound", bound);
+  }
+
+  @Override
+  public void onMessage(String from, Message message) {
+    switch (message.type()) {
+      case "put" -> stamp(from, message, now -> put(from, message, now));
+      case "read" -> stamp(from, message, now -> read(from, message, now));
+      case "scan" -> stamp(from, message, now -> scan(from, message));
+      case "rows" -> collect(message.text("read"), from, list(message.field("rows")));
+      case "refused" -> abandon(message.text("read"), message.text("why"));
+      default -> send(from, message.error(10, "no request " + message.type()));
+    }
+  }
+
+  /** Serves a request at a timestamp above the one that it carries, or refuses it. */
+  private void stamp(String from, Message request, Consumer<Timestamp> serve) {
+    long physical = env.clock().wall() / 1_000_000;
+    Object after = request.field("after");
+    Timestamp received = after == null ? Timestamp.ZERO : Timestamp.fromJson(after);
+    if (clock.isTooFarAhead(physical, received)) {
+      report("clock-refused", "physical", physical, "received", after);
+      refuse(from, request, "the timestamp is beyond the maximum offset of " + env.self());
+      return;
+    }
+    Timestamp now = clock.next(physical, received);
+    if (now == null) {
+      refuse(from, request, "the counter of " + env.self() + " is used up");
+      return;
+    }
+    if (now.time() >= bound && defect != Defect.NO_PERSIST) {
+      // Less than the maximum offset ahead, so that the others accept a clock that resumes there.
+      bound = now.time() + maxOffset / 2;
+      log.append("bound", bound);
+    }
+    report(
+        "timestamp",
+        "ts",
+        now.toJson(),
+        "physical",
+        physical,
+        "received",
+        after,
+        "packed",
+        now.packed(defect));
+    serve.accept(now);
+  }
+
+  private void put(String client, Message request, Timestamp now) {
+    String id = client + "/" + request.integer("msg_id");
+    List<?> row = puts.get(id);
+    if (row == null) {
+      row =
+          List.of(
+              request.text("key"), Objects.requireNonNull(request.field("value")), now.toJson());
+      log.append("put", List.of(id, row));
+      apply(id, row);
+    }
+    send(client, request.reply("put_ok", "at", row.get(2)));
+  }
+
+  private void apply(String id, List<?> row) {
+    puts.put(id, row);
+    store.add(row);
+  }
+
+  private void read(String client, Message request, Timestamp now) {
+    readCount++;
+    String id = env.incarnation() + "/" + readCount;
+    Object key = request.field("key");
+    Timestamp at = request.field("at") == null ? now : Timestamp.fromJson(request.field("at"));
+    Timers.Timer timer =
+        env.timers().after(READ_TIMEOUT, () -> abandon(id, "a node did not answer in time"));
+    reads.put(id, new Read(client, request, at, new TreeMap<>(), timer));
+    Message scan =
+        Message.of("scan", "read", id, "key", key, "at", at.toJson(), "after", now.toJson());
+    for (String node : env.config().members().keySet()) {
+      if (!node.equals(env.self())) {
+        send(node, scan);
+      }
+    }
+    collect(id, env.self(), store.read(key, at));
+  }
+
+  /** The answer needs no timestamp of its own: the reader's clock is past all of its versions. */
+  private void scan(String from, Message scan) {
+    List<?> rows = store.read(scan.field("key"), Timestamp.fromJson(scan.field("at")));
+    send(from, Message.of("rows", "read", scan.field("read"), "rows", rows));
+  }
+
+  private void collect(String id, String node, List<?> rows) {
+    Read read = reads.get(id);
+    if (read == null) {
+      return;
+    }
+    read.rows().put(node, rows);
+    if (read.rows().size() == env.config().members().size()) {
+      reads.remove(id);
+      read.timer().cancel();
+      // In the order of the nodes' names, so that every read breaks a tie in the same way.
+      VersionStore merged = new VersionStore(defect);
+      read.rows().values().forEach(ofNode -> ofNode.forEach(row -> merged.add(list(row))));
+      List<?> state = merged.read(null, read.at());
+      send(
+          read.client(), read.request().reply("read_ok", "at", read.at().toJson(), "state", state));
+    }
+  }
+
+  private void abandon(String id, String why) {
+    Read read = reads.remove(id);
+    if (read != null) {
+      read.timer().cancel();
+      refuse(read.client(), read.request(), why);
+    }
+  }
+
+  private void refuse(String to, Message request, String why) {
+    send(to, request.reply("refused", "read", request.field("read"), "why", why));
+  }
+
+  private void send(String to, Message message) {
+    log.whenDurable(() -> env.network().send(to, message));
+  }
+
+  private void report(String event, @Nullable Object... facts) {
+    log.whenDurable(() -> env.event(event, facts));
+  }
+
+  private static List<?> list(@Nullable Object json) {
+    return (List<?>) Objects.requireNonNull(json);
+  }
+}

@@ -1,0 +1,190 @@
+package dev.faultline.targets.hlc;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.PatternTarget;
+import dev.faultline.harness.Setup;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Claim;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A versioned key-value store on hybrid logical clocks as something to test. */
+public final class HlcTarget implements PatternTarget {
+  private static final String PATTERN = "Hybrid Logical Clocks";
+  private static final String PAPER = "Kulkarni et al. 2014, ";
+  private static final String MONOTONIC = "hlc.monotonic";
+  private static final String CAUSAL = "hlc.causal";
+  private static final String PHYSICAL_TIME = "hlc.physical-time";
+  private static final String ENCODING = "hlc.encoding";
+  private static final String MAX_OFFSET = "hlc.max-offset";
+  private static final String NO_LOST_WRITE = "mvcc.no-lost-write";
+  private static final String CONTEXT = "mvcc.causal";
+  private static final String SNAPSHOT = "mvcc.snapshot";
+  private static final String STEP = "clock.step";
+
+  @Override
+  public String id() {
+    return "hlc";
+  }
+
+  @Override
+  public String summary() {
+    return "a key-value store whose versions are ordered by hybrid logical clocks, three nodes";
+  }
+
+  @Override
+  public List<String> patterns() {
+    return List.of(PATTERN);
+  }
+
+  @Override
+  public List<Demonstration> demonstrations() {
+    return List.of(
+        new Demonstration(
+            PATTERN,
+            "a write wins over the writes that it follows, whatever the wall clocks read",
+            NO_LOST_WRITE,
+            Defect.WALL_CLOCK_LWW.variant()));
+  }
+
+  @Override
+  public List<Variant> variants() {
+    List<Defect> needFaults =
+        List.of(Defect.WALL_CLOCK_LWW, Defect.NO_PERSIST, Defect.NO_MAX_OFFSET);
+    return Arrays.stream(Defect.values())
+        .map(d -> new Variant(d.variant(), d.summary(), breaches(d), needFaults.contains(d)))
+        .toList();
+  }
+
+  private static List<Breach> breaches(Defect defect) {
+    String plan = "plan:hlc-" + defect.variant();
+    return switch (defect) {
+      case NONE -> List.of();
+      case WALL_CLOCK_LWW ->
+          misordering(Breach.of(NO_LOST_WRITE, STEP, plan), MONOTONIC, CAUSAL, PHYSICAL_TIME);
+      case NO_RECEIVE_MERGE -> misordering(Breach.of(CAUSAL, STEP, plan), PHYSICAL_TIME);
+      case NOW_WINS_TIE -> misordering(Breach.of(MONOTONIC, "none", "clock.freeze"), CAUSAL);
+      case COUNTER_WRAP -> misordering(Breach.of(MONOTONIC, STEP, plan), CAUSAL);
+      case COUNTER_IN_HIGH_BITS -> misordering(Breach.of(ENCODING, "none", STEP));
+      case NO_PERSIST -> misordering(Breach.of(MONOTONIC, "kill+" + STEP, plan), PHYSICAL_TIME);
+      case NO_MAX_OFFSET -> List.of(Breach.of(MAX_OFFSET, STEP, plan));
+    };
+  }
+
+  /** Timestamps in a wrong order can also break everything that clients are promised. */
+  private static List<Breach> misordering(Breach shown, String... others) {
+    List<Breach> breaches = new ArrayList<>(List.of(shown));
+    Stream.concat(Stream.of(others), Stream.of(NO_LOST_WRITE, CONTEXT, SNAPSHOT))
+        .filter(property -> !property.equals(shown.property()))
+        .forEach(property -> breaches.add(Breach.of(property)));
+    return breaches;
+  }
+
+  @Override
+  public List<Option> options() {
+    return List.of(
+        new Option(
+            "max-offset",
+            "500ms",
+            List.of(),
+            "how far a received timestamp may be ahead of the wall clock"));
+  }
+
+  private static Duration maxOffset(Setup setup) {
+    Duration offset = WorkloadSupport.duration(setup, "max-offset");
+    if (offset.toMillis() < 100 || offset.toMillis() > 10_000) {
+      throw new IllegalArgumentException(
+          "-o max-offset=" + setup.option("max-offset") + ": want 100ms to 10s");
+    }
+    return offset;
+  }
+
+  @Override
+  public List<Claim> claims() {
+    return List.of(
+        claim(NO_LOST_WRITE, "HlcNode, a version is durable and above its context"),
+        claim(CONTEXT, "HlcNode, a context is received like a message"),
+        claim(SNAPSHOT, PAPER + "consistent snapshots"),
+        claim(MONOTONIC, PAPER + "theorem 1, with a bound on disk"),
+        claim(CAUSAL, PAPER + "theorem 1"),
+        claim(PHYSICAL_TIME, PAPER + "theorems 2 and 3"),
+        claim(ENCODING, PAPER + "compact timestamps"),
+        claim(MAX_OFFSET, PAPER + "messages that are out of bounds are ignored"));
+  }
+
+  /** Disks keep what was synced; wall clocks may be wrong by any amount. */
+  private static Claim claim(String property, String source) {
+    return Claim.of(
+        property,
+        source,
+        "partition",
+        "link",
+        "pause",
+        "kill",
+        "stop",
+        "disk.stall",
+        "disk.full",
+        "disk.slow",
+        "clock");
+  }
+
+  @Override
+  public List<CheckerSpec> checkers() {
+    return Stream.of(MONOTONIC, CAUSAL, PHYSICAL_TIME, ENCODING, MAX_OFFSET)
+        .map(CheckerSpec::of)
+        .toList();
+  }
+
+  @Override
+  public List<String> interfaces() {
+    return List.of("mvcc");
+  }
+
+  @Override
+  public Deployment deployment(Setup setup) {
+    if (setup.nodes() == 1) {
+      throw new IllegalArgumentException(
+          "--nodes 1: clocks differ only between nodes, so at least 2");
+    }
+    String millis = Long.toString(maxOffset(setup).toMillis());
+    return PatternTarget.alike(
+        setup.nodes() == 0 ? 3 : setup.nodes(),
+        HlcNode.class,
+        Map.of("variant", setup.variant(), "maxOffsetMillis", millis));
+  }
+
+  @Override
+  public Client client(String clientInterface, Setup setup) {
+    return new MvccClient();
+  }
+
+  @Override
+  public @Nullable Showing showing(Setup setup) {
+    return DefectFaults.of(Defect.of(setup.variant()), maxOffset(setup));
+  }
+
+  /**
+   * Generated clock steps follow from this, and lie on both sides of the default maximum offset.
+   */
+  @Override
+  public Timing timing(Setup setup) {
+    return new Timing(HlcNode.READ_TIMEOUT, Duration.ofSeconds(10));
+  }
+
+  @Override
+  public Extent extent(Setup setup) {
+    return Extent.of(Duration.ofMillis(1_200), 30);
+  }
+
+  @Override
+  public List<Goal> goals() {
+    return Goals.all();
+  }
+}

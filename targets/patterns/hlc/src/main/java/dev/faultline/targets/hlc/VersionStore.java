@@ -1,0 +1,38 @@
+package dev.faultline.targets.hlc;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The versions of keys, each as the row {@code [key, value, timestamp]}. None is ever removed. */
+final class VersionStore {
+  private final Defect defect;
+  private final Map<String, NavigableMap<Long, List<?>>> keys = new TreeMap<>();
+
+  VersionStore(Defect defect) {
+    this.defect = defect;
+  }
+
+  /** Adds a version; it replaces one of the same key and timestamp. */
+  void add(List<?> row) {
+    keys.computeIfAbsent(String.valueOf(row.get(0)), key -> new TreeMap<>())
+        .put(Timestamp.fromJson(row.get(2)).packed(defect), row);
+  }
+
+  /** The newest version up to a timestamp: of one key, or of each if the key is null. */
+  List<List<?>> read(@Nullable Object key, Timestamp at) {
+    List<List<?>> rows = new ArrayList<>();
+    for (String name : key == null ? keys.keySet() : List.of(key.toString())) {
+      var newest =
+          keys.getOrDefault(name, Collections.emptyNavigableMap()).floorEntry(at.packed(defect));
+      if (newest != null) {
+        rows.add(newest.getValue());
+      }
+    }
+    return rows;
+  }
+}

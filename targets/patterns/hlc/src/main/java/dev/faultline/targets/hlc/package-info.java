@@ -1,0 +1,11 @@
+/**
+ * The pattern Hybrid Logical Clocks, in a key-value store with versions. {@link
+ * dev.faultline.targets.hlc.HybridClock} is the clock, and {@link
+ * dev.faultline.targets.hlc.HlcNode} describes the protocol. {@link
+ * dev.faultline.targets.hlc.Defect} lists the variants, and {@link
+ * dev.faultline.targets.hlc.HlcTarget} defines how all of it is tested.
+ */
+@NullMarked
+package dev.faultline.targets.hlc;
+
+import org.jspecify.annotations.NullMarked;

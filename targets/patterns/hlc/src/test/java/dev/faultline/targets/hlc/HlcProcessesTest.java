@@ -1,0 +1,24 @@
+package dev.faultline.targets.hlc;
+
+import dev.faultline.junit.FaultTest;
+import dev.faultline.junit.SystemRun;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** The same nodes as processes, on this machine and in containers. */
+final class HlcProcessesTest {
+  @FaultTest(target = "hlc", faults = "clock.step", runs = 1, time = "5s")
+  void itHoldsAsProcesses() {}
+
+  @Test
+  void itHoldsInContainers() throws IOException, InterruptedException {
+    SystemRun.needsContainers();
+    String plan =
+        """
+        {"faults": [
+          {"id": "f1", "do": "clock", "node": "n1", "offset": "1s", "from": {"at": "1s"}, "for": "2s"},
+          {"id": "f2", "do": "kill", "node": "n1", "from": {"at": "4s"}, "for": "500ms"}]}
+        """;
+    SystemRun.of(HlcProcessesTest.class, "hlc", "mvcc").plan(plan).lasting(7).holds("kill");
+  }
+}
