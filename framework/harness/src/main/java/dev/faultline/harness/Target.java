@@ -159,6 +159,11 @@ public interface Target {
     return List.of();
   }
 
+  /** As {@link #goals()}, where they depend on what the clients use. */
+  default List<Goal> goals(String clientInterface) {
+    return goals();
+  }
+
   /**
    * What it promises of progress when faults are over, for the property {@code live.progress}; null
    * if nothing.

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +112,8 @@ public record Question(
             boolean open = question.required.isEmpty() && !question.allowed.isEmpty();
             // A plan for one variant says nothing about another, but all must leave the correct
             // one.
-            boolean foreign = question.plan() != null && open;
+            boolean foreign =
+                question.plan() != null && (open || !hasNodesOfPlan(target, question));
             if (isWanted(question, under) && !foreign && !(declaredOnly && open)) {
               questions.add(question);
             }
@@ -212,6 +214,24 @@ public record Question(
     columns.put(ALL, possible);
     columns.putAll(plans);
     return columns;
+  }
+
+  /** Whether the roles are those that the plan was made for: a workload may have its own nodes. */
+  private static boolean hasNodesOfPlan(Target target, Question question) {
+    for (Variant variant : target.variants()) {
+      if (variant.breaches().stream().anyMatch(b -> b.under().contains(question.under))) {
+        String own = Catalog.variant(target, question.variant).workload();
+        String asked = question.workload == null ? own : question.workload;
+        return Objects.equals(asked, variant.workload())
+            || roles(target, asked).containsAll(roles(target, variant.workload()));
+      }
+    }
+    return true;
+  }
+
+  private static List<String> roles(Target target, @Nullable String workload) {
+    Request request = Request.builder(target.id()).workload(workload).faults(List.of()).build();
+    return List.copyOf(Experiment.plan(request).minimums().roles().values());
   }
 
   /** A plan names nodes of the variant that it is for. */

@@ -35,7 +35,7 @@ public final class Trials {
     this.base = base;
     this.environment = environment;
     this.resolved = Planner.resolve(base);
-    this.goals = Catalog.target(base.target()).goals();
+    this.goals = resolved.target().goals(resolved.workload().clientInterface().id());
   }
 
   /**
