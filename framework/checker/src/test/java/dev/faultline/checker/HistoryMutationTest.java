@@ -338,6 +338,20 @@ final class HistoryMutationTest {
       16 p2@n2 ok query {"position":3,"state":{"a":16,"b":7}}
       """;
 
+  private static final String KEYS =
+      """
+      0 p0@n1 invoke issue {"id":"k","resource":"/a","verbs":["read"],"ttl":5000000,"once":true}
+      1 p0@n1 ok issue
+      2 p0@n1 invoke use {"id":"k","verb":"read","resource":"/a"}
+      3 p0@n1 ok use {"accepted":true}
+      4 p0@n1 invoke use {"id":"k","verb":"read","resource":"/a","alter":"once"}
+      5 p0@n1 ok use {"accepted":false}
+      6 p0@n1 invoke revoke "k"
+      7 p0@n1 ok revoke
+      8 p0@n1 invoke use {"id":"k","verb":"read","resource":"/ab"}
+      9 p0@n1 ok use {"accepted":false}
+      """;
+
   private static final Map<String, String> HISTORIES = new LinkedHashMap<>();
 
   static {
@@ -361,6 +375,10 @@ final class HistoryMutationTest {
       HISTORIES.put("queue." + property, QUEUE);
     }
     HISTORIES.put("counter.within-bounds", AMOUNTS);
+    for (String property :
+        List.of("authentic", "scope", "lifetime", "single-use", "revocation", "honored")) {
+      HISTORIES.put("capability." + property, KEYS);
+    }
     HISTORIES.put("ids.unique", IDS);
     HISTORIES.put("bank.total", BANK);
     HISTORIES.put("saga.complete-or-compensated", SAGAS);

@@ -121,6 +121,7 @@ record Scenario(
     all.add(
         made("mvcc", VersionedKey.store(), "mvcc.no-lost-write", "mvcc.causal", "mvcc.snapshot")
             .ending("snapshot"));
+    all.addAll(Capabilities.scenarios());
     return all;
   }
 

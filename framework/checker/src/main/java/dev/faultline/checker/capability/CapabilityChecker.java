@@ -1,0 +1,240 @@
+package dev.faultline.checker.capability;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides a {@link CapabilityRule}. Examined are the answered uses for which the rule prescribes
+ * the answer, so a history in which nobody tried an expired key says nothing about lifetimes.
+ * {@code Unknown} if a value is malformed.
+ *
+ * <p>Cost: for each use, linear in the uses of its key, the retirements and the faults.
+ */
+final class CapabilityChecker implements Checker {
+  private final CapabilityRule rule;
+  private final long skew;
+
+  CapabilityChecker(CapabilityRule rule, long skew) {
+    this.rule = rule;
+    this.skew = skew;
+  }
+
+  /**
+   * Why a use has only one right answer.
+   *
+   * @param reason completes a sentence after "although"
+   * @param cause the operation that the reason rests on, beside the key's issue
+   */
+  private record Obligation(String clause, String reason, @Nullable Operation cause) {
+    Obligation(String clause, String reason) {
+      this(clause, reason, null);
+    }
+  }
+
+  @Override
+  public Property property() {
+    return rule.property();
+  }
+
+  @Override
+  public Verdict check(History history, Budget budget) {
+    CapabilityHistory all;
+    try {
+      all = new CapabilityHistory(history);
+    } catch (JsonException e) {
+      return new Verdict.Unknown(
+          String.valueOf(e.getMessage()),
+          "record the values that docs/checkers.md lists under Capabilities");
+    }
+    long examined = 0;
+    for (CapabilityUse use : all.decided()) {
+      Obligation obligation = obligation(all, use);
+      if (obligation == null) {
+        continue;
+      }
+      if (use.accepted() != (rule == CapabilityRule.HONORED)) {
+        return new Verdict.Invalid(
+            obligation.clause(),
+            CapabilityText.witness(
+                all.key(use.id()), obligation.cause(), use, obligation.reason()));
+      }
+      examined++;
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  private @Nullable Obligation obligation(CapabilityHistory all, CapabilityUse use) {
+    Capability key = all.key(use.id());
+    if (key == null || use.altered() != null) {
+      return rule == CapabilityRule.AUTHENTIC ? forged(all, use) : null;
+    }
+    return switch (rule) {
+      case AUTHENTIC -> null;
+      case SCOPE -> outOfScope(key, use);
+      case LIFETIME -> outOfLifetime(all, key, use);
+      case SINGLE_USE -> key.once() ? spent(all, use) : null;
+      case REVOCATION -> withdrawn(all, key, use);
+      case HONORED -> isValid(all, key, use) ? withinSkew(all, key, use) : null;
+    };
+  }
+
+  private static @Nullable Obligation forged(CapabilityHistory all, CapabilityUse use) {
+    if (use.altered() != null) {
+      return new Obligation("altered", "the client had altered its field '" + use.altered() + "'");
+    }
+    return all.neverIssued(use.id()) ? new Obligation("never-issued", "it was never issued") : null;
+  }
+
+  private static @Nullable Obligation outOfScope(Capability key, CapabilityUse use) {
+    if (!key.covers(use.resource())) {
+      return new Obligation("other-resource", "it was issued for " + key.resource());
+    }
+    return key.verbs().contains(use.verb())
+        ? null
+        : new Obligation("other-verb", "it allows only " + String.join(" and ", key.verbs()));
+  }
+
+  private @Nullable Obligation outOfLifetime(
+      CapabilityHistory all, Capability key, CapabilityUse use) {
+    Long apparent = use.apparentAge(key);
+    if (apparent == null && underClockFault(all, key, use)) {
+      return null;
+    }
+    // Clocks that were not recorded may differ by the skew, and the verifier adds it once more.
+    long allowed = apparent == null ? 2 * skew : skew;
+    long late = (apparent == null ? use.leastAge(key) : apparent) - key.ends();
+    long early = key.begins() - (apparent == null ? use.greatestAge(key) : apparent);
+    if (Math.max(early, late) <= allowed) {
+      return null;
+    }
+    return new Obligation(
+        late > allowed ? "expired" : "not-yet-valid",
+        (apparent == null ? "" : "by the verifier's clock ")
+            + CapabilityText.outside(early, late, skew));
+  }
+
+  /** Of several accepted uses the first is allowed. */
+  private static @Nullable Obligation spent(CapabilityHistory all, CapabilityUse use) {
+    for (CapabilityUse first : all.uses(use.id())) {
+      if (first.accepted() && first.altered() == null) {
+        return first.op().id() == use.op().id() || use.op().precedes(first.op())
+            ? null
+            : new Obligation(
+                "used-twice", "it is a one-time key and another use was accepted too", first.op());
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Obligation withdrawn(
+      CapabilityHistory all, Capability key, CapabilityUse use) {
+    Operation by = all.withdrawal(use.id(), key, op -> op.precedes(use.op()));
+    if (by == null) {
+      return null;
+    }
+    if (by.f().equals("revoke")) {
+      return new Obligation("revoked", "it had been revoked", by);
+    }
+    return key.generation() == null
+        ? null
+        : new Obligation(
+            "retired-signing-key", "its signing key " + key.generation() + " had been retired", by);
+  }
+
+  /**
+   * Whether the key was valid in true time during the whole use, whatever unknown outcomes were.
+   */
+  private static boolean isValid(CapabilityHistory all, Capability key, CapabilityUse use) {
+    return key.issue().precedes(use.op())
+        && use.leastAge(key) >= key.begins()
+        && use.greatestAge(key) < key.ends()
+        && outOfScope(key, use) == null
+        && all.withdrawal(use.id(), key, op -> !use.op().precedes(op)) == null
+        && !(key.once() && mayBeSpent(all, use));
+  }
+
+  private static boolean mayBeSpent(CapabilityHistory all, CapabilityUse use) {
+    return all.uses(use.id()).stream()
+        .anyMatch(other ->
+            other.op().id() != use.op().id()
+                && (other.accepted() || !other.op().ok())
+                && !use.op().precedes(other.op()));
+  }
+
+  /**
+   * A verifier cannot know how wrong the clocks are. So it has to accept a valid key at every
+   * reading that clocks within the skew could give, also under a larger fault.
+   */
+  private @Nullable Obligation withinSkew(
+      CapabilityHistory all, Capability key, CapabilityUse use) {
+    Obligation valid = new Obligation("valid-refused", "it was valid");
+    Long apparent = use.apparentAge(key);
+    if (apparent == null) {
+      return underClockFault(all, key, use) ? null : valid;
+    }
+    long early = key.begins() - apparent;
+    long late = apparent - key.ends();
+    if (early <= 0 && late < 0) {
+      return valid;
+    }
+    return Math.max(early, late) >= skew
+        ? null
+        : new Obligation(
+            "refused-within-skew",
+            "it was valid: only by the verifier's clock "
+                + CapabilityText.outside(early, late, skew));
+  }
+
+  private static boolean underClockFault(CapabilityHistory all, Capability key, CapabilityUse use) {
+    return all.underClockFault(key.issue()) || all.underClockFault(use.op());
+  }
+
+  @Override
+  public List<HistoryMutation> mutations() {
+    return List.of(new HistoryMutation(rule.mistakes(), this::oppositeAnswer));
+  }
+
+  /**
+   * Reverses the answer to a use. Near the ends of a lifetime or a revocation, that stays unseen.
+   */
+  private @Nullable History oppositeAnswer(History history, RandomGenerator random) {
+    CapabilityHistory all = new CapabilityHistory(history);
+    CapabilityUse use =
+        HistoryMutation.pick(
+            all.decided().stream().filter(one -> isPlaceForMistake(all, one)).toList(), random);
+    if (use == null) {
+      return null;
+    }
+    Map<String, @Nullable Object> answer =
+        new LinkedHashMap<>(CapabilityHistory.output(use.op()).map());
+    answer.put("accepted", !use.accepted());
+    return HistoryMutation.answering(history, Map.of(use.op(), answer));
+  }
+
+  private boolean isPlaceForMistake(CapabilityHistory all, CapabilityUse use) {
+    Capability key = all.key(use.id());
+    if (key == null
+        || use.accepted() != (rule == CapabilityRule.HONORED)
+        || (use.altered() != null) != (rule == CapabilityRule.AUTHENTIC)) {
+      return false;
+    }
+    return switch (rule) {
+      case AUTHENTIC, HONORED -> true;
+      case SCOPE -> outOfScope(key, use) != null;
+      case LIFETIME -> use.leastAge(key) < key.begins() || use.greatestAge(key) >= key.ends();
+      case SINGLE_USE -> key.once() && mayBeSpent(all, use);
+      case REVOCATION -> all.withdrawal(use.id(), key, op -> !use.op().precedes(op)) != null;
+    };
+  }
+}

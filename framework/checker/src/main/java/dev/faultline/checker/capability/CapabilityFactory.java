@@ -1,0 +1,35 @@
+package dev.faultline.checker.capability;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.CheckerFactory;
+import dev.faultline.checker.Property;
+import dev.faultline.json.JsonView;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Makes the checkers of this package. {@code capability.lifetime} and {@code capability.honored}
+ * have the parameter {@code skewNanos}, 0 unless given: by how much the clocks of issuer and
+ * verifier may differ.
+ */
+public final class CapabilityFactory implements CheckerFactory {
+  private static final String SKEW = "skewNanos";
+
+  @Override
+  public List<Property> properties() {
+    return Arrays.stream(CapabilityRule.values()).map(CapabilityRule::property).toList();
+  }
+
+  @Override
+  public Checker create(String property, JsonView params) {
+    for (CapabilityRule rule : CapabilityRule.values()) {
+      if (rule.property().id().equals(property)) {
+        boolean timed = rule == CapabilityRule.LIFETIME || rule == CapabilityRule.HONORED;
+        params.only(timed ? Set.of(SKEW) : Set.of());
+        return new CapabilityChecker(rule, Capability.span(params.find(SKEW)));
+      }
+    }
+    throw params.error("no property '" + property + "' here");
+  }
+}

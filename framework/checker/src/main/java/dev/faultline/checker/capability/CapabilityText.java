@@ -1,0 +1,78 @@
+package dev.faultline.checker.capability;
+
+import dev.faultline.checker.Witness;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Puts a wrong answer to a use into words. */
+final class CapabilityText {
+  private CapabilityText() {}
+
+  static Witness witness(
+      @Nullable Capability key, @Nullable Operation cause, CapabilityUse use, String reason) {
+    List<Witness.Step> steps = new ArrayList<>();
+    if (key != null) {
+      steps.add(Witness.Step.of(key.issue(), issued(use.id(), key), null));
+    }
+    if (cause != null) {
+      String text =
+          switch (cause.f()) {
+            case "use" -> used(CapabilityUse.of(cause));
+            case "retire" -> "retire signing keys up to " + cause.input() + " ok";
+            default -> "revoke " + cause.input() + " ok";
+          };
+      steps.add(Witness.Step.of(cause, text, null));
+    }
+    steps.add(Witness.Step.of(use.op(), used(use), "should be " + answer(!use.accepted())));
+    steps.sort(Comparator.comparingLong(Witness.Step::index));
+    return new Witness(
+        "A request to %s %s with key %s was %s, although %s."
+            .formatted(use.verb(), use.resource(), use.id(), answer(use.accepted()), reason),
+        steps);
+  }
+
+  /** How far a use was from the lifetime of its key; the larger of the two distances counts. */
+  static String outside(long early, long late, long skew) {
+    return (late >= early
+            ? "it had expired " + millis(late) + " before"
+            : "its lifetime began " + millis(early) + " later")
+        + ", and clocks may differ by "
+        + millis(skew);
+  }
+
+  private static String issued(String id, Capability key) {
+    return "issue %s: %s %s%s, for %s%s%s"
+        .formatted(
+            id,
+            String.join(" and ", key.verbs()),
+            key.resource(),
+            key.once() ? " once" : "",
+            millis(key.ends() - key.begins()),
+            key.begins() == 0 ? "" : " after " + millis(key.begins()),
+            key.generation() == null ? "" : ", signing key " + key.generation());
+  }
+
+  private static String used(CapabilityUse use) {
+    JsonView reason = CapabilityHistory.output(use.op()).find("reason");
+    return "use %s%s: %s %s %s%s"
+        .formatted(
+            use.id(),
+            use.altered() == null ? "" : " with '" + use.altered() + "' altered",
+            use.verb(),
+            use.resource(),
+            answer(use.accepted()),
+            reason == null ? "" : " (" + reason.value() + ")");
+  }
+
+  private static String answer(boolean accepted) {
+    return accepted ? "accepted" : "refused";
+  }
+
+  private static String millis(long nanos) {
+    return Math.ceilDiv(nanos, 1_000_000) + " ms";
+  }
+}
