@@ -1,0 +1,145 @@
+package dev.faultline.workloads.valetkey;
+
+import dev.faultline.json.JsonView;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is tried with a key. Each key tests one reason for a refusal, since a second reason would
+ * hide that the verifier misses the first. The cases take turns, so that a short run has all of
+ * them.
+ *
+ * @param unit the target's detection time, nanoseconds
+ * @param skew by how much clocks may differ, nanoseconds
+ */
+record KeyCases(long unit, long skew) {
+  /** The mean over all cases, with the issue. */
+  static final double OPERATIONS_PER_KEY = 4.7;
+
+  private static final List<String> VERBS = List.of("read", "write", "delete");
+  private static final List<String> OTHER_FIELDS =
+      List.of("id", "resource", "verbs", "notBefore", "once", "generation", "signature");
+
+  private enum Case {
+    ROTATION,
+    ONE_TIME,
+    LIFETIME,
+    ALTERATION,
+    SCOPE,
+    REVOCATION;
+
+    static Case of(long number) {
+      return values()[Math.floorMod(number - 1, values().length)];
+    }
+  }
+
+  /** An operation and its time in nanoseconds. */
+  record Due(long time, String f, @Nullable Object value) {}
+
+  /** The value of the {@code issue} of a key. */
+  Map<String, Object> request(String id, long number, RandomGenerator random) {
+    Case tested = Case.of(number);
+    int verb = random.nextInt(VERBS.size());
+    Map<String, Object> key = new LinkedHashMap<>();
+    key.put("id", id);
+    key.put("resource", "/files/" + random.nextInt(1, 10));
+    key.put(
+        "verbs",
+        random.nextBoolean()
+            ? List.of(VERBS.get(verb))
+            : List.of(VERBS.get(verb), VERBS.get((verb + 1) % VERBS.size())));
+    key.put("delay", tested == Case.LIFETIME ? clearance() : 0L);
+    // The long ones outlive a restart of the verifier, which must not forget what it refuses.
+    key.put("ttl", tested == Case.LIFETIME || tested == Case.ALTERATION ? unit / 2 : 4 * unit);
+    key.put("once", tested == Case.ONE_TIME);
+    return key;
+  }
+
+  /**
+   * What is done with a key, with times that count from the answer to its issue.
+   *
+   * @param generation of its signing key; null if the target names none
+   */
+  List<Due> operations(
+      JsonView key, long number, @Nullable Object generation, RandomGenerator random) {
+    String resource = key.get("resource").string();
+    List<String> verbs = key.get("verbs").strings();
+    long begins = key.get("delay").integer();
+    long ends = begins + key.get("ttl").integer();
+    long soon = random.nextLong(unit / 4 + 1);
+    long later = unit / 2 + random.nextLong(2 * unit + 1);
+    Map<String, Object> proper = new LinkedHashMap<>();
+    proper.put("id", key.get("id").string());
+    proper.put("verb", pick(verbs, random));
+    proper.put("resource", random.nextBoolean() ? resource : resource + "/part");
+    return switch (Case.of(number)) {
+      // Keys of other cases share the signing key, so it is retired when most are done.
+      case ROTATION ->
+          generation == null
+              ? List.of(use(0, proper))
+              : List.of(
+                  new Due(0, "rotate", null),
+                  use(soon, proper),
+                  new Due(2 * unit, "retire", generation),
+                  use(2 * unit + later / 2, proper));
+      case ONE_TIME -> List.of(use(soon, proper), use(soon, proper), use(later, proper));
+      case LIFETIME ->
+          List.of(
+              use(0, proper),
+              use(begins + soon, proper),
+              use(ends - soon, proper),
+              use(ends + skew + random.nextLong(clearance() + 1), proper));
+      case ALTERATION ->
+          List.of(
+              use(0, proper),
+              use(soon, with(proper, "alter", pick(OTHER_FIELDS, random))),
+              use(ends + clearance(), with(proper, "alter", "expires")));
+      case SCOPE ->
+          List.of(
+              use(0, with(proper, "resource", resource + random.nextInt(10))),
+              use(
+                  soon,
+                  with(
+                      proper,
+                      "resource",
+                      pick(List.of("/files", "/files/0", "/other" + resource), random))),
+              use(
+                  soon,
+                  with(
+                      proper,
+                      "verb",
+                      pick(VERBS.stream().filter(verb -> !verbs.contains(verb)).toList(), random))),
+              use(later, proper));
+      case REVOCATION ->
+          List.of(
+              use(0, proper),
+              new Due(soon, "revoke", proper.get("id")),
+              use(2 * soon, proper),
+              use(later, proper));
+    };
+  }
+
+  /**
+   * At this distance from its lifetime a key is refused, however the clocks differ within the skew.
+   */
+  private long clearance() {
+    return 2 * skew + unit / 10;
+  }
+
+  private static Due use(long time, Map<String, Object> value) {
+    return new Due(time, "use", value);
+  }
+
+  private static Map<String, Object> with(Map<String, Object> use, String name, String value) {
+    Map<String, Object> changed = new LinkedHashMap<>(use);
+    changed.put(name, value);
+    return changed;
+  }
+
+  private static String pick(List<String> choices, RandomGenerator random) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}

@@ -1,0 +1,140 @@
+package dev.faultline.workloads.valetkey;
+
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target.Option;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.history.Outcome;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Clients have keys issued and use them: as intended, with an altered token, outside their scope,
+ * too early and too late, twice at once, and after a revocation or the retirement of their signing
+ * key.
+ *
+ * <p>Operations name a key by its id. The target keeps the tokens for all clients and alters them
+ * on request, so they may have any format, and a recorded run can be repeated at another time.
+ * Clients use the nodes with the role {@code bearer}, or all nodes if there is none. Lifetimes are
+ * sized by the target's detection time.
+ */
+public final class ValetKeyWorkload implements Workload {
+  /** The id of the workload and of its client interface. */
+  public static final String ID = "valet-key";
+
+  /** The option that {@link #skew} reads. */
+  public static final String SKEW = "skew";
+
+  private static final int CLIENTS = 6;
+  private static final double RATE = 60;
+
+  /**
+   * By how much the clocks of issuer and verifier may differ.
+   *
+   * @throws IllegalArgumentException naming the option, the value and what is allowed
+   */
+  public static Duration skew(Setup setup) {
+    Duration skew = WorkloadSupport.duration(setup, SKEW);
+    if (skew.isNegative() || skew.compareTo(Duration.ofHours(1)) > 0) {
+      throw new IllegalArgumentException("-o skew=" + setup.option(SKEW) + ": want 0s to 1 hour");
+    }
+    return skew;
+  }
+
+  @Override
+  public String id() {
+    return ID;
+  }
+
+  @Override
+  public String summary() {
+    return "signed keys are issued, used, altered, misused and revoked";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    return new Interface(
+        ID,
+        List.of(
+            new Function(
+                "issue",
+                "{id, resource, verbs, delay in ns, ttl in ns, once}",
+                "{generation of the signing key, clock in ns}",
+                "none"),
+            new Function(
+                "use",
+                "{id, verb, resource, alter: a field of the token, if any}",
+                "{accepted, reason if not, clock in ns}",
+                "the client has no such token"),
+            new Function("revoke", "the id of a key", "null", "keys cannot be revoked"),
+            new Function("rotate", "null", "the generation of the new signing key", "none"),
+            new Function(
+                "retire",
+                "a generation; the earlier ones are retired too",
+                "null",
+                "the issuer still signs with it")));
+  }
+
+  @Override
+  public List<Option> options() {
+    return List.of(
+        new Option(
+            SKEW, "250ms", List.of(), "by how much the clocks of issuer and verifier may differ"));
+  }
+
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    List<String> bearers = plan.withRole("bearer");
+    int asked = plan.setup().concurrency();
+    return WorkloadSupport.inTurn(
+        asked > 0 ? asked : CLIENTS, bearers.isEmpty() ? plan.served() : bearers, "worker");
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    return schedule(plan, "k");
+  }
+
+  @Override
+  public Generator progressGenerator(Plan plan) {
+    return schedule(plan, "p");
+  }
+
+  /** A new key has to work after the faults. */
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    return Generators.limit(
+        10,
+        Generators.until(
+            done -> done.f().equals("use") && done.outcome() == Outcome.OK, schedule(plan, "f")));
+  }
+
+  private static Generator schedule(Plan plan, String prefix) {
+    KeyCases cases =
+        new KeyCases(plan.timing().detection().toNanos(), skew(plan.setup()).toNanos());
+    long gap = (long) (1e9 * KeyCases.OPERATIONS_PER_KEY / WorkloadSupport.rate(plan, RATE));
+    return new KeySchedule(cases, prefix, Math.max(1, gap), 0, 0, List.of());
+  }
+
+  /** A verifier that refuses everything keeps all properties but the first. */
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    long skew = skew(plan.setup()).toNanos();
+    return List.of(
+        new CheckerSpec("capability.honored", Map.of("skewNanos", skew)),
+        CheckerSpec.of("capability.authentic"),
+        CheckerSpec.of("capability.scope"),
+        new CheckerSpec("capability.lifetime", Map.of("skewNanos", skew)),
+        CheckerSpec.of("capability.single-use"),
+        CheckerSpec.of("capability.revocation"));
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return plan.timing().detection();
+  }
+}
