@@ -60,6 +60,7 @@ final class PatternsPage {
       Snapshotting | data-management/event-sourcing
       State Watch | coordination/state-watch
       Two-Phase Commit | coordination/two-phase-commit
+      Valet Key | architecture/valet-key
       """;
 
   private PatternsPage() {}

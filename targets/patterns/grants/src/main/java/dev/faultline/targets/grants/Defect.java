@@ -40,6 +40,13 @@ enum Defect {
     long lastToken(long saved) {
       return 0;
     }
+  },
+
+  RELEASE_NOT_OWNER("release-not-owner", "a release frees the lease, whoever holds it by then") {
+    @Override
+    boolean mayRelease(boolean owner) {
+      return true;
+    }
   };
 
   private final String variant;
@@ -54,7 +61,9 @@ enum Defect {
     return Arrays.stream(values())
         .filter(d -> d.variant.equals(variant))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("grants has no variant '" + variant + "'"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'" + variant + "' is no variant of leases; leave --workload out"));
   }
 
   String variant() {
@@ -84,6 +93,11 @@ enum Defect {
   /** Holder: whether its lease is over by its own clock. */
   boolean isOver(long now, long until) {
     return now - until >= 0;
+  }
+
+  /** Server: whether a release ends a lease, given whether it names its session and token. */
+  boolean mayRelease(boolean owner) {
+    return owner;
   }
 
   /** Server, at a restart: the last token given out, given what the disk says. */

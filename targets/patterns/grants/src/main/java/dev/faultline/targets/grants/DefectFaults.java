@@ -34,6 +34,7 @@ final class DefectFaults {
       case TTL_FROM_RESPONSE -> lateAnswers();
       case NO_LOCAL_EXPIRY -> cutOffHolder();
       case TOKEN_REUSE -> restarts();
+      case RELEASE_NOT_OWNER -> lateRelease();
     };
   }
 
@@ -108,6 +109,18 @@ final class DefectFaults {
         new Fault.Kill(
             "f1", new Anchor.On("granted", 2, Duration.ZERO, REST), Duration.ofMillis(500), SERVER);
     return new Showing(List.of(kill), REST.plus(ttl.multipliedBy(4)), 4);
+  }
+
+  /**
+   * A release arrives when the lease has expired and is another's. The delay has to begin between a
+   * holder's last renewal and its release, which no event announces, so there are many rounds.
+   */
+  private Showing lateRelease() {
+    Duration lasting = ttl.multipliedBy(2);
+    Anchor lastWrite = on("granted", Duration.ZERO, Duration.ofMillis(500));
+    Effect late = Effect.latency(ttl.multipliedBy(11).dividedBy(10));
+    Fault slow = new Fault.LinkFault("f1", lastWrite, lasting, HOLDER, SERVER, Direction.OUT, late);
+    return new Showing(List.of(slow), lasting.plus(REST).plus(ttl), 12);
   }
 
   private static Anchor on(String event, Duration after, Duration plus) {

@@ -42,12 +42,14 @@ final class GrantsClient implements Client.Codec {
       case "held_ok" -> new Result.Ok(fields(reply, "held", "token"));
       case "write_ok" -> new Result.Ok(fields(reply, "token", "position"));
       case "read_ok" -> new Result.Ok(reply.field("entries"));
-      case "error" ->
-          Long.valueOf(DEFINITE).equals(reply.field("code"))
-              ? new Result.Fail(reply.text("text"))
-              : new Result.Info("answer " + reply.body());
-      default -> new Result.Info("answer " + reply.body());
+      default -> notOk(reply);
     };
+  }
+
+  static Result notOk(Message reply) {
+    return reply.type().equals("error") && Long.valueOf(DEFINITE).equals(reply.field("code"))
+        ? new Result.Fail(reply.text("text"))
+        : new Result.Info("answer " + reply.body());
   }
 
   private static Map<String, @Nullable Object> fields(Message reply, String... names) {

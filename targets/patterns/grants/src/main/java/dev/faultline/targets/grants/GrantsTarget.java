@@ -8,6 +8,7 @@ import dev.faultline.history.Entry;
 import dev.faultline.history.History;
 import dev.faultline.node.Node;
 import dev.faultline.spec.Claim;
+import dev.faultline.workloads.valetkey.ValetKeyWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,14 +16,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Leases with fencing, as something to test. */
+/** Leases with fencing, and {@link ValetKeys} on nodes of their own, as something to test. */
 public final class GrantsTarget implements PatternTarget {
   /** The rate error that holders leave a margin for: 5 %, far more than any quartz. */
   private static final long RATE_ERROR_PPM = 50_000;
 
   private static final int HOLDERS = 3;
+
+  /** In a schedule of a search: enough to try each misuse of a key about twice. */
+  private static final int VALET_OPERATIONS = 56;
 
   @Override
   public String id() {
@@ -31,12 +36,12 @@ public final class GrantsTarget implements PatternTarget {
 
   @Override
   public String summary() {
-    return "a lease server, three holders, and a log that checks their tokens";
+    return "leases with a log that checks their tokens, and signed valet keys";
   }
 
   @Override
   public List<String> patterns() {
-    return List.of("Lease", "Generation Clock");
+    return List.of("Lease", "Generation Clock", "Valet Key");
   }
 
   @Override
@@ -51,12 +56,15 @@ public final class GrantsTarget implements PatternTarget {
             "Generation Clock",
             "whoever held the lease earlier can change nothing any more",
             "fence.resource-order",
-            "no-fencing"));
+            "no-fencing"),
+        ValetKeys.demonstration());
   }
 
   @Override
   public List<Variant> variants() {
-    return Arrays.stream(Defect.values()).map(GrantsTarget::variant).toList();
+    return Stream.concat(
+            Arrays.stream(Defect.values()).map(GrantsTarget::variant), ValetKeys.brokenVariants())
+        .toList();
   }
 
   private static Variant variant(Defect defect) {
@@ -101,13 +109,21 @@ public final class GrantsTarget implements PatternTarget {
               Breach.of("lease.one-holder-per-token", restarts),
               // The log refuses all until the tokens are again as far as they were.
               Breach.of("live.progress"));
+      case RELEASE_NOT_OWNER ->
+          List.of(
+              Breach.of("lease.minimum-term", "plan:grants-release-not-owner"),
+              Breach.of("lease.belief-exclusive"));
     };
   }
 
   @Override
   public List<Option> options() {
     return List.of(
-        new Option("ttl", "1s", List.of(), "a lease's term"),
+        new Option(
+            "ttl",
+            "1s",
+            List.of(),
+            "a lease's term; valet keys last from half to four times as long"),
         new Option(
             "rate-error-ppm",
             Long.toString(RATE_ERROR_PPM),
@@ -117,7 +133,7 @@ public final class GrantsTarget implements PatternTarget {
             "time-path",
             "false",
             List.of("false", "true"),
-            "whether the server's wall clock follows the run's time server"));
+            "whether the wall clocks of server, issuer and verifier follow the run's time server"));
   }
 
   @Override
@@ -145,13 +161,17 @@ public final class GrantsTarget implements PatternTarget {
       "disk.slow",
       "clock"
     };
-    return List.of(
-        Claim.of("fence.resource-order", "Burrows, Chubby, OSDI 2006, section 2.4", all),
-        Claim.of("lease.token-order", "LeaseServer: a token is on disk before it is granted", all),
-        Claim.of("lease.one-holder-per-token", "LeaseServer: a token is given out once", all),
-        Claim.of("live.progress", "LeaseServer: a lease that is not renewed expires", all),
-        byRate("lease.minimum-term", "Gray and Cheriton, Leases, SOSP 1989, section 2", all),
-        byRate("lease.belief-exclusive", "Gray and Cheriton, Leases, section 5, on clocks", all));
+    Stream<Claim> leases =
+        Stream.of(
+            Claim.of("fence.resource-order", "Burrows, Chubby, OSDI 2006, section 2.4", all),
+            Claim.of(
+                "lease.token-order", "LeaseServer: a token is on disk before it is granted", all),
+            Claim.of("lease.one-holder-per-token", "LeaseServer: a token is given out once", all),
+            Claim.of("live.progress", "LeaseServer: a lease that is not renewed expires", all),
+            byRate("lease.minimum-term", "Gray and Cheriton, Leases, SOSP 1989, section 2", all),
+            byRate(
+                "lease.belief-exclusive", "Gray and Cheriton, Leases, section 5, on clocks", all));
+    return Stream.concat(leases, ValetKeys.claims(all)).toList();
   }
 
   /** A promise that depends on how fast clocks run; both kinds of node count by monotonic time. */
@@ -166,18 +186,21 @@ public final class GrantsTarget implements PatternTarget {
 
   @Override
   public List<String> interfaces() {
-    return List.of("fenced-log");
+    return List.of("fenced-log", ValetKeyWorkload.ID);
   }
 
   @Override
   public Deployment deployment(Setup setup) {
+    Duration unused = Settings.ttl(setup.option("ttl"));
+    boolean timePath = setup.option("time-path").equals("true");
+    if (ValetKeys.areUsed(setup)) {
+      return ValetKeys.deployment(setup, timePath);
+    }
     int holders = setup.nodes() == 0 ? HOLDERS : setup.nodes() - 2;
     if (holders < 1) {
       throw new IllegalArgumentException(
           "--nodes " + setup.nodes() + ": needs a server, a log and a holder, so at least 3");
     }
-    Duration unused = Settings.ttl(setup.option("ttl"));
-    boolean timePath = setup.option("time-path").equals("true");
     List<Deployment.NodeSpec> nodes = new ArrayList<>();
     nodes.add(node("server", "server", LeaseServer.class, setup, timePath));
     nodes.add(node("log", "log", FencedLog.class, setup, false));
@@ -191,7 +214,7 @@ public final class GrantsTarget implements PatternTarget {
       String id, String role, Class<? extends Node> type, Setup setup, boolean timePath) {
     Map<String, String> options =
         Map.of(
-            "variant", setup.variant(),
+            "variant", Defect.of(setup.variant()).variant(),
             "ttl", setup.option("ttl"),
             "rate-error-ppm", setup.option("rate-error-ppm"));
     return new Deployment.NodeSpec(id, role, new Deployment.Kit(type, options, timePath));
@@ -199,18 +222,32 @@ public final class GrantsTarget implements PatternTarget {
 
   @Override
   public Client client(String clientInterface, Setup setup) {
-    return new GrantsClient();
+    return ValetKeys.areUsed(clientInterface) ? new ValetClient() : new GrantsClient();
   }
 
   @Override
   public @Nullable Showing showing(Setup setup) {
-    return new DefectFaults(Settings.ttl(setup.option("ttl"))).of(Defect.of(setup.variant()));
+    Duration ttl = Settings.ttl(setup.option("ttl"));
+    return ValetKeys.areUsed(setup)
+        ? ValetKeys.showing(setup, ttl)
+        : new DefectFaults(ttl).of(Defect.of(setup.variant()));
   }
 
   @Override
   public Timing timing(Setup setup) {
     Duration ttl = Settings.ttl(setup.option("ttl"));
     return new Timing(ttl, ttl.multipliedBy(5).plusSeconds(10));
+  }
+
+  @Override
+  public Extent extent(Setup setup) {
+    Extent usual = PatternTarget.super.extent(setup);
+    return ValetKeys.areUsed(setup) ? Extent.of(usual.length(), VALET_OPERATIONS) : usual;
+  }
+
+  @Override
+  public List<Goal> goals(String clientInterface) {
+    return ValetKeys.areUsed(clientInterface) ? ValetKeys.goals() : goals();
   }
 
   @Override
@@ -242,8 +279,12 @@ public final class GrantsTarget implements PatternTarget {
   /** Whoever held the lease may be cut off: then its term must end first. */
   @Override
   public Liveness liveness(Setup setup) {
+    Duration ttl = Settings.ttl(setup.option("ttl"));
+    if (ValetKeys.areUsed(setup)) {
+      return ValetKeys.liveness(ttl);
+    }
     return new Liveness(
-        Settings.ttl(setup.option("ttl")).multipliedBy(6),
+        ttl.multipliedBy(6),
         List.of("acquire", "write"),
         false,
         healed -> healed.containsAll(List.of("server", "log")) && healed.size() > 2);
@@ -251,16 +292,16 @@ public final class GrantsTarget implements PatternTarget {
 
   @Override
   public boolean stores(String role) {
-    return !role.equals("holder");
+    return !role.equals("holder") && !role.equals("bearer");
   }
 
   @Override
   public Map<String, String> selectors(String clientInterface) {
-    return Map.of("$holder", "working");
+    return ValetKeys.areUsed(clientInterface) ? Map.of() : Map.of("$holder", "working");
   }
 
   @Override
   public List<String> anchors(String clientInterface) {
-    return List.of("working", "granted");
+    return ValetKeys.areUsed(clientInterface) ? List.of() : List.of("working", "granted");
   }
 }

@@ -5,8 +5,6 @@ import dev.faultline.node.Env;
 import dev.faultline.node.Message;
 import dev.faultline.node.Node;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +28,7 @@ public final class Holder implements Node {
   /** What it believes to hold; null when it has let go or was told off. */
   private @Nullable Lease lease;
 
-  /**
-   * The newest request of each client; an older one is a repeat, or was overtaken: both are void.
-   */
-  private final Map<String, Long> newest = new TreeMap<>();
+  private final Repeats repeats = new Repeats();
 
   /** How often it has released: a grant that it asked for before its last release is void. */
   private int releases;
@@ -56,14 +51,8 @@ public final class Holder implements Node {
 
   @Override
   public void onMessage(String from, Message message) {
-    if (calls.answered(message)) {
+    if (calls.answered(message) || repeats.isStale(from, message)) {
       return;
-    }
-    if (message.field("msg_id") instanceof Long id) {
-      if (id <= newest.getOrDefault(from, 0L)) {
-        return;
-      }
-      newest.put(from, id);
     }
     Consumer<Message> answer = reply -> env.network().send(from, reply);
     switch (message.type()) {

@@ -122,14 +122,14 @@ public final class LeaseServer implements Node {
 
   private void release(String from, Message message) {
     Grant held = grant;
-    if (held != null && isMeant(held, message)) {
+    if (held != null && settings.defect().mayRelease(isMeant(held, message))) {
       grant = null;
       released.put(from, held);
       save(lastToken, null);
       env.event("released", "holder", held.holder, "token", held.token);
     }
     Grant over = released.get(from);
-    if (over == null || !isMeant(over, message)) {
+    if (over == null || !settings.defect().mayRelease(isMeant(over, message))) {
       env.network().send(from, message.error(22, "not held"));
       return;
     }

@@ -118,7 +118,8 @@ final class GrantsTest {
     "wall-clock-server, lease.minimum-term, wall-clock-server-time-path, true",
     "ttl-from-response, lease.belief-exclusive, ttl-from-response, false",
     "no-local-expiry, lease.belief-exclusive, no-local-expiry, false",
-    "token-reuse, lease.token-order, token-reuse, false"
+    "token-reuse, lease.token-order, token-reuse, false",
+    "release-not-owner, lease.minimum-term, release-not-owner, false"
   })
   void eachDefectIsFoundByItsPlanWhichTheCorrectOneBears(
       String variant, String property, String plan, String timePath) throws IOException {

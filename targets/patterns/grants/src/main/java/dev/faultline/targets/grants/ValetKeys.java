@@ -1,0 +1,163 @@
+package dev.faultline.targets.grants;
+
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target.Breach;
+import dev.faultline.harness.Target.Demonstration;
+import dev.faultline.harness.Target.Goal;
+import dev.faultline.harness.Target.Liveness;
+import dev.faultline.harness.Target.Showing;
+import dev.faultline.harness.Target.Variant;
+import dev.faultline.history.Operation;
+import dev.faultline.node.KeyedRandom;
+import dev.faultline.spec.Anchor;
+import dev.faultline.spec.Claim;
+import dev.faultline.spec.Fault;
+import dev.faultline.workloads.valetkey.ValetKeyWorkload;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What {@link GrantsTarget} declares for the workload {@code valet-key}. */
+final class ValetKeys {
+  private static final String AUTHENTIC = "capability.authentic";
+  private static final String SCOPE = "capability.scope";
+  private static final String SINGLE_USE = "capability.single-use";
+  private static final String REVOCATION = "capability.revocation";
+  private static final String HONORED = "capability.honored";
+  private static final int NODES = 3;
+
+  private ValetKeys() {}
+
+  /** A setup does not name its workload, but has that workload's options. */
+  static boolean areUsed(Setup setup) {
+    return setup.options().containsKey(ValetKeyWorkload.SKEW);
+  }
+
+  static boolean areUsed(String clientInterface) {
+    return clientInterface.equals(ValetKeyWorkload.ID);
+  }
+
+  static Demonstration demonstration() {
+    return new Demonstration(
+        "Valet Key",
+        "a key allows only what its issuer has signed",
+        AUTHENTIC,
+        ValetDefect.UNSIGNED_EXPIRY.variant());
+  }
+
+  static Stream<Variant> brokenVariants() {
+    return Arrays.stream(ValetDefect.values())
+        .filter(defect -> defect != ValetDefect.NONE)
+        .map(defect ->
+            new Variant(
+                defect.variant(),
+                defect.summary(),
+                breaches(defect),
+                defect == ValetDefect.NO_SKEW_MARGIN,
+                ValetKeyWorkload.ID));
+  }
+
+  private static List<Breach> breaches(ValetDefect defect) {
+    return switch (defect) {
+      case NONE -> List.of();
+      case UNSIGNED_EXPIRY -> List.of(Breach.of(AUTHENTIC, "none", "all"));
+      case PREFIX_SCOPE -> List.of(Breach.of(SCOPE, "none", "all"));
+      case CHECK_THEN_SET -> List.of(Breach.of(SINGLE_USE, "none", "all"));
+      case RETIRED_KEY -> List.of(Breach.of(REVOCATION, "none", "all"));
+      case NO_SKEW_MARGIN ->
+          List.of(
+              Breach.of(HONORED, "clock.step", "clock.freeze", "plan:grants-" + defect.variant()));
+    };
+  }
+
+  /** Answers carry the readings of the clocks, so no claim is limited to small clock faults. */
+  static Stream<Claim> claims(String... under) {
+    return Stream.of(
+        Claim.of(AUTHENTIC, "Signer: the signature covers every field", under),
+        Claim.of(SCOPE, "Verifier: paths are compared by whole segments", under),
+        Claim.of("capability.lifetime", "RFC 7519, sections 4.1.4 and 4.1.5", under),
+        Claim.of(SINGLE_USE, "Verifier: a key is spent on disk before it is served", under),
+        Claim.of(REVOCATION, "Verifier: a revocation is on disk before it is answered", under),
+        Claim.of(HONORED, "Verifier: lifetimes are widened by the allowed skew", under));
+  }
+
+  static Deployment deployment(Setup setup, boolean timePath) {
+    if (setup.nodes() != 0 && setup.nodes() != NODES) {
+      throw new IllegalArgumentException(
+          "--nodes %d: valet keys have an issuer, a verifier and a bearer, so %d"
+              .formatted(setup.nodes(), NODES));
+    }
+    Map<String, String> options =
+        Map.of(
+            "variant", ValetDefect.of(setup.variant()).variant(),
+            "skew", Long.toString(ValetKeyWorkload.skew(setup).toNanos()),
+            "secret", Signer.secret(KeyedRandom.of(setup.seed(), "first-secret")));
+    return new Deployment(
+        List.of(
+            node("issuer", new Deployment.Kit(Issuer.class, options, timePath)),
+            node("verifier", new Deployment.Kit(Verifier.class, options, timePath)),
+            node("bearer", new Deployment.Kit(Bearer.class, Map.of(), false))),
+        Duration.ofSeconds(30));
+  }
+
+  private static Deployment.NodeSpec node(String role, Deployment.Kit kit) {
+    return new Deployment.NodeSpec(role, role, kit);
+  }
+
+  static @Nullable Showing showing(Setup setup, Duration ttl) {
+    Duration skew = ValetKeyWorkload.skew(setup);
+    Showing withoutFaults = Showing.without(ttl.plus(skew).multipliedBy(4).plusSeconds(3));
+    return switch (ValetDefect.of(setup.variant())) {
+      case NONE -> null;
+      case NO_SKEW_MARGIN ->
+          skew.isZero() ? withoutFaults : issuerAhead(skew.multipliedBy(4).dividedBy(5));
+      case UNSIGNED_EXPIRY, PREFIX_SCOPE, CHECK_THEN_SET, RETIRED_KEY -> withoutFaults;
+    };
+  }
+
+  /** By the verifier's clock, a key that is used at once is then not yet valid. */
+  private static Showing issuerAhead(Duration offset) {
+    Duration rest = Duration.ofSeconds(1);
+    Duration lasting = offset.multipliedBy(5).plusSeconds(2);
+    Fault step =
+        new Fault.Clock(
+            "f1", new Anchor.At(rest), lasting, "issuer", offset, 0, null, Fault.Means.STEERED);
+    return new Showing(List.of(step), rest.plus(lasting).plus(rest), 2);
+  }
+
+  static Liveness liveness(Duration ttl) {
+    return new Liveness(
+        ttl.multipliedBy(6), List.of("issue", "use"), false, healed -> healed.size() == NODES);
+  }
+
+  static List<Goal> goals() {
+    return List.of(
+        refused("key-early", "a key was used before its lifetime", "not yet valid"),
+        refused("key-expired", "a key was used after its lifetime", "expired"),
+        refused("key-spent", "a one-time key was used again", "spent"),
+        refused("key-revoked", "a key was used after its revocation", "revoked"),
+        refused(
+            "key-retired",
+            "a key was used after its signing key was retired",
+            "unknown signing key"),
+        new Goal(
+            "rotation-interrupted",
+            "a rotation had no answer",
+            history -> !history.operations(op -> op.f().equals("rotate") && !op.ok()).isEmpty()));
+  }
+
+  private static Goal refused(String id, String summary, String reason) {
+    Predicate<Operation> refused =
+        op ->
+            op.output() instanceof Map<?, ?> answer
+                && reason.equals(answer.get("reason"))
+                && op.input() instanceof Map<?, ?> asked
+                && !asked.containsKey("alter");
+    return new Goal(id, summary, history -> history.operations().stream().anyMatch(refused));
+  }
+}

@@ -1,0 +1,142 @@
+package dev.faultline.targets.grants;
+
+import dev.faultline.json.JsonView;
+import dev.faultline.node.Env;
+import dev.faultline.node.Journal;
+import dev.faultline.node.Message;
+import dev.faultline.node.Node;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The access check of a store: decides from the token and its own wall clock whether a request is
+ * served, without asking the issuer. It widens each lifetime at both ends by the allowed skew.
+ *
+ * <p>Signing keys, revocations and spent one-time keys are on disk before they are answered. Ids
+ * are remembered beyond the expiry of their keys, since a clock that steps back makes a key valid
+ * again.
+ */
+public final class Verifier implements Node {
+  /** How long it takes to serve an accepted request. */
+  private static final Duration TRANSFER = Duration.ofMillis(20);
+
+  private final Repeats repeats = new Repeats();
+  private final Map<Long, Signer> signers = new TreeMap<>();
+  private final Set<String> revoked = new TreeSet<>();
+  private final Set<String> spent = new TreeSet<>();
+  private Env env;
+  private Journal journal;
+  private ValetDefect defect;
+  private long margin;
+
+  /** The number of the newest signing key. */
+  private long generation = 1;
+
+  @Override
+  public void start(Env env) {
+    this.env = env;
+    defect = ValetDefect.of(env.config().option("variant"));
+    margin = defect.margin(Long.parseLong(env.config().option("skew")));
+    signers.put(generation, new Signer(env.config().option("secret"), defect));
+    journal = new Journal(env.disk(), "keys");
+    journal.found().forEach(this::apply);
+  }
+
+  @Override
+  public void onMessage(String from, Message message) {
+    if (repeats.isStale(from, message)) {
+      return;
+    }
+    switch (message.type()) {
+      case "use" -> use(from, message);
+      case "install", "retire", "revoke" -> {
+        save(message.type(), message.field("value"));
+        Message stored = message.reply("ok", "generation", generation);
+        env.event("keys-changed", "by", message.type());
+        journal.durable(() -> env.network().send(from, stored));
+      }
+      default -> env.network().send(from, message.error(10, "no request " + message.type()));
+    }
+  }
+
+  private void use(String from, Message message) {
+    JsonView token = JsonView.of("token", message.field("token"));
+    long now = env.clock().wall();
+    String refusal = refusal(token, message.text("verb"), message.text("resource"), now);
+    Map<String, Object> decision = new LinkedHashMap<>();
+    decision.put("accepted", refusal == null);
+    decision.put("clock", now);
+    Runnable answer = () -> env.network().send(from, message.reply("ok", "value", decision));
+    if (refusal != null) {
+      decision.put("reason", refusal);
+      answer.run();
+    } else if (!token.get("once").bool()) {
+      transfer(answer);
+    } else if (defect.spendsAtCheck()) {
+      spend(token, () -> transfer(answer));
+    } else {
+      transfer(() -> spend(token, answer));
+    }
+  }
+
+  /** Why a request is refused; null if it is accepted. */
+  private @Nullable String refusal(JsonView token, String verb, String resource, long now) {
+    Signer signer = signers.get(token.get("generation").integer());
+    if (signer == null) {
+      return "unknown signing key";
+    }
+    if (!signer.verifies(token)) {
+      return "wrong signature";
+    }
+    if (!defect.covers(token.get("resource").string(), resource)
+        || !token.get("verbs").strings().contains(verb)) {
+      return "out of scope";
+    }
+    if (now < token.get("notBefore").integer() - margin) {
+      return "not yet valid";
+    }
+    if (now >= token.get("expires").integer() + margin) {
+      return "expired";
+    }
+    String id = token.get("id").string();
+    if (revoked.contains(id)) {
+      return "revoked";
+    }
+    return spent.contains(id) ? "spent" : null;
+  }
+
+  private void transfer(Runnable then) {
+    env.timers().after(TRANSFER, then);
+  }
+
+  private void spend(JsonView token, Runnable then) {
+    String id = token.get("id").string();
+    save("spend", id);
+    env.event("spent", "id", id);
+    journal.durable(then);
+  }
+
+  private void save(String change, @Nullable Object value) {
+    Map<String, @Nullable Object> record = new LinkedHashMap<>();
+    record.put("change", change);
+    record.put("value", value);
+    journal.append(record);
+    apply(JsonView.of(change, record));
+  }
+
+  private void apply(JsonView record) {
+    JsonView value = record.get("value");
+    switch (record.get("change").string()) {
+      case "install" -> signers.put(++generation, new Signer(value.string(), defect));
+      case "retire" -> signers.keySet().removeIf(number -> defect.evicts(number, value.integer()));
+      case "revoke" -> revoked.add(value.string());
+      case "spend" -> spent.add(value.string());
+      default -> throw record.error("want the change install, retire, revoke or spend");
+    }
+  }
+}

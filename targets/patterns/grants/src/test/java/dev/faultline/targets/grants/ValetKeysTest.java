@@ -1,0 +1,131 @@
+package dev.faultline.targets.grants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.judge.Judgement;
+import dev.faultline.harness.plan.Request;
+import dev.faultline.harness.run.Experiment;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.json.JsonView;
+import dev.faultline.junit.SimRun;
+import dev.faultline.junit.SystemRun;
+import dev.faultline.spec.FaultPlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Correct valet keys stay valid, and each defect breaks its own property. */
+final class ValetKeysTest {
+  private static final String WORKLOAD = "valet-key";
+  private static final String SKEWED = "docs/plans/grants-valet-no-skew-margin.json";
+  private static final String STEP_THEN_KILL =
+      """
+      {"faults": [
+        {"id": "f1", "do": "clock", "node": "issuer", "offset": "1s", "from": {"at": "1s"}, "for": "1s"},
+        {"id": "f2", "do": "kill", "node": "verifier", "from": {"at": "3s"}, "for": "500ms"}]}
+      """;
+
+  @TempDir private Path dir;
+
+  private SimRun run(String variant, long seed) {
+    return SimRun.of(dir, "grants:" + variant)
+        .workload(WORKLOAD)
+        .time(Duration.ofSeconds(6))
+        .seed(seed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "partition",
+        "link.duplicate",
+        "pause",
+        "kill.lose-unsynced",
+        "disk.full",
+        "clock"
+      })
+  void theCorrectOneIsValid(String kind) throws IOException {
+    for (long seed = 1; seed <= 3; seed++) {
+      assertThat(run("correct", seed).faults(kind).verdict())
+          .as("seed %d", seed)
+          .isEqualTo("VALID");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "valet-unsigned-expiry, authentic",
+    "valet-prefix-scope, scope",
+    "valet-check-then-set, single-use",
+    "valet-retired-key, revocation"
+  })
+  void misuseAloneShowsTheDefect(String variant, String property) throws IOException {
+    assertThat(run(variant, 1).verdict()).isEqualTo("INVALID capability." + property);
+  }
+
+  @Test
+  void onlyAWrongClockShowsTheMissingMargin() throws IOException {
+    assertThat(run("valet-no-skew-margin", 1).verdict()).isEqualTo("VALID");
+    assertThat(run("valet-no-skew-margin", 1).planned(SKEWED).verdict())
+        .isEqualTo("INVALID capability.honored");
+    assertThat(run("correct", 1).planned(SKEWED).verdict()).isEqualTo("VALID");
+  }
+
+  @Test
+  void everyPropertyStaysSensitiveUnderClockFaults() {
+    Request request =
+        Request.builder("grants")
+            .workload(WORKLOAD)
+            .environment("sim")
+            .faults(List.of("clock"))
+            .time(Duration.ofSeconds(8))
+            .seed(1L)
+            .build();
+    Judgement judgement =
+        Experiment.run(Experiment.plan(request), dir.resolve("run"), Progress.NONE).judgement();
+    assertThat(judgement.sensitivity()).hasSize(6).allMatch(one -> one.caught() > 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no-fencing, valet-key", "valet-prefix-scope, fenced-log"})
+  void aVariantOfTheOtherPatternIsRefused(String variant, String workload) {
+    Request request =
+        Request.builder("grants:" + variant).workload(workload).environment("sim").build();
+    assertThatThrownBy(() -> Experiment.plan(request))
+        .isInstanceOf(EnvironmentException.class)
+        .hasMessageContainingAll(variant, "leave --workload out");
+  }
+
+  @Test
+  void itHoldsAmongProcesses() {
+    holdsIn("local");
+  }
+
+  @Test
+  void itHoldsInContainers() throws IOException, InterruptedException {
+    SystemRun.needsContainers();
+    holdsIn("containers");
+  }
+
+  private void holdsIn(String environment) {
+    Request request =
+        Request.builder("grants")
+            .workload(WORKLOAD)
+            .environment(environment)
+            .plan(FaultPlan.fromJson(JsonView.parse("plan", STEP_THEN_KILL)))
+            .time(Duration.ofSeconds(5))
+            .seed(1L)
+            .build();
+    Judgement judgement =
+        Experiment.run(Experiment.plan(request), dir.resolve("run"), Progress.NONE).judgement();
+    assertThat(judgement.status()).as("%s", judgement).isEqualTo(Judgement.Status.VALID);
+  }
+}
