@@ -80,6 +80,17 @@ public final class DefectPlans {
     return showing != null && length(showing).equals(spec.time()) && by(spec);
   }
 
+  /** The properties that the variant of a spec declares to break under its default faults. */
+  public static List<String> shown(RunSpec spec) {
+    Target target = Planner.resolve(spec).target();
+    String under =
+        spec.plan().faults().isEmpty() ? "none" : "plan:" + target.id() + "-" + spec.variant();
+    return Catalog.variant(target, spec.variant()).breaches().stream()
+        .filter(breach -> breach.under().contains(under))
+        .map(Target.Breach::property)
+        .toList();
+  }
+
   private static @Nullable Showing of(RunSpec spec) {
     Planner.ResolvedRun resolved = Planner.resolve(spec);
     return resolved.target().showing(resolved.plan().setup());

@@ -1,6 +1,7 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.harness.judge.Judge;
+import dev.faultline.harness.judge.Judgement;
 import dev.faultline.harness.judge.Judgement.Finding;
 import dev.faultline.history.Entry;
 import dev.faultline.history.History;
@@ -24,15 +25,18 @@ final class EarlyEnd implements AutoCloseable {
   private static final int REST = 3;
 
   private final RunSpec spec;
+  private final List<String> awaited;
   private final Consumer<String> broken;
   private final List<Entry> entries = new ArrayList<>();
   private final Thread thread;
 
   /**
+   * @param awaited properties that must all be broken first; empty if any is enough
    * @param broken told the property, once, on another thread
    */
-  EarlyEnd(RunSpec spec, Consumer<String> broken) {
+  EarlyEnd(RunSpec spec, List<String> awaited, Consumer<String> broken) {
     this.spec = spec;
+    this.awaited = awaited;
     this.broken = broken;
     this.thread = Thread.ofPlatform().daemon().name("early-end").start(this::watch);
   }
@@ -50,7 +54,7 @@ final class EarlyEnd implements AutoCloseable {
       while (true) {
         TimeUnit.MILLISECONDS.sleep(rest.toMillis());
         long before = System.nanoTime();
-        Finding finding = certain(spec, soFar());
+        Finding finding = certain(soFar());
         if (finding != null) {
           broken.accept(finding.property());
           return;
@@ -70,8 +74,11 @@ final class EarlyEnd implements AutoCloseable {
   }
 
   /** What is broken in a beginning of a run, and so in the whole; null if nothing is. */
-  static @Nullable Finding certain(RunSpec spec, List<Entry> entries) {
-    return Judge.certain(Judge.judge(spec, History.of(entries), CHECK_TIME));
+  private @Nullable Finding certain(List<Entry> entries) {
+    Judgement judgement = Judge.judge(spec, History.of(entries), CHECK_TIME);
+    List<String> failed =
+        judgement.findings().stream().filter(Finding::fails).map(Finding::property).toList();
+    return failed.containsAll(awaited) ? Judge.certain(judgement) : null;
   }
 
   @Override

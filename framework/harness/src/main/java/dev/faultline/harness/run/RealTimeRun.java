@@ -122,6 +122,7 @@ final class RealTimeRun {
   private EarlyEnd earlyEnd() {
     return new EarlyEnd(
         spec,
+        manner.stopAtFirst() ? List.of() : DefectPlans.shown(spec),
         property -> {
           brokenFirst = property;
           ended.run();
