@@ -1,0 +1,76 @@
+package dev.faultline.checker.bft;
+
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.history.History;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Seeded mistakes in the events of replicas and their clients. */
+final class BftMutations {
+  static final List<HistoryMutation> AGREEMENT =
+      List.of(
+          changing(
+              "executions of another request", BftEvent.EXECUTED, "request", BftMutations::other),
+          changing(
+              "executions with another result", BftEvent.EXECUTED, "result", BftMutations::other));
+
+  static final List<HistoryMutation> ONCE =
+      List.of(new HistoryMutation("requests executed twice", BftMutations::repeats));
+
+  static final List<HistoryMutation> SIGNED =
+      List.of(
+          changing("forged requests", BftEvent.EXECUTED, "request", BftMutations::other),
+          changing("altered requests", BftEvent.EXECUTED, "operation", BftMutations::other));
+
+  private BftMutations() {}
+
+  private interface Change {
+    Object of(BftEvent event, String fact);
+  }
+
+  static List<HistoryMutation> replies(long f) {
+    return List.of(
+        changing("false results accepted", BftEvent.ACCEPTED, "result", BftMutations::other),
+        changing(
+            "results accepted too early",
+            BftEvent.ACCEPTED,
+            "replicas",
+            (event, fact) -> event.replicas().stream().limit(f).toList()));
+  }
+
+  private static Object other(BftEvent event, String fact) {
+    return "not " + event.fact(fact);
+  }
+
+  private static HistoryMutation changing(String what, String name, String fact, Change change) {
+    return new HistoryMutation(
+        what,
+        (history, random) -> {
+          List<BftEvent> places =
+              BftEvent.all(history, name).stream().filter(e -> e.request() != null).toList();
+          BftEvent event = HistoryMutation.pick(places, random);
+          return event == null ? null : with(history, event, fact, change.of(event, fact));
+        });
+  }
+
+  private static @Nullable History repeats(History history, RandomGenerator random) {
+    List<BftEvent> executions = BftEvent.executedRequests(history);
+    BftEvent one = HistoryMutation.pick(executions, random);
+    if (one == null) {
+      return null;
+    }
+    executions.removeIf(e -> !e.node().equals(one.node()) || !e.contradicts(one, "request"));
+    BftEvent another = HistoryMutation.pick(executions, random);
+    return another == null ? null : with(history, another, "request", one.request());
+  }
+
+  private static History with(
+      History history, BftEvent event, String fact, @Nullable Object value) {
+    Map<String, @Nullable Object> facts = new LinkedHashMap<>(event.entry().facts());
+    facts.put(fact, value);
+    return HistoryMutation.reporting(history, event.entry(), event.entry().name(), facts);
+  }
+}

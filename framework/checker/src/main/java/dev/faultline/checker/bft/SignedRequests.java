@@ -1,0 +1,102 @@
+package dev.faultline.checker.bft;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.model.Whole;
+import dev.faultline.history.History;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Correct replicas execute only what a client has signed. Examined are the executions whose event
+ * {@code signed} is there.
+ *
+ * <p>That event may be late, or lost at a kill. Its absence counts only if the client, before any
+ * restart, accepted f + 1 replies for the same or a later sequence number: the request had been
+ * executed by then, so the client would have reported it earlier. For a client that reports no
+ * event at all, and so does not exist, the replies to any client count.
+ */
+final class SignedRequests implements Checker {
+  static final Property PROPERTY =
+      new Property("bft.signed-requests", "correct replicas execute only what a client has signed");
+
+  private final long f;
+
+  SignedRequests(long f) {
+    this.f = f;
+  }
+
+  @Override
+  public Property property() {
+    return PROPERTY;
+  }
+
+  @Override
+  public List<HistoryMutation> mutations() {
+    return BftMutations.SIGNED;
+  }
+
+  @Override
+  public Verdict check(History history, Budget budget) {
+    Map<@Nullable Object, BftEvent> signed =
+        BftEvent.byRequest(BftEvent.all(history, BftEvent.SIGNED));
+    List<BftEvent> executions = BftEvent.executedRequests(history);
+    List<BftEvent> unmatched = new ArrayList<>();
+    for (BftEvent event : executions) {
+      BftEvent signature = signed.get(event.request());
+      if (signature == null) {
+        unmatched.add(event);
+      } else if (event.contradicts(signature, "operation")) {
+        return BftEvent.invalid(
+            "altered",
+            "%s executed %s, but %s had signed %s."
+                .formatted(event.node(), event.subject(), signature.node(), signature.subject()),
+            signature.step(null),
+            event.step("not what was signed"));
+      }
+    }
+    BftEvent forged = unmatched.isEmpty() ? null : firstForged(history, executions, unmatched);
+    return forged == null
+        ? new Verdict.Valid(executions.size() - unmatched.size())
+        : BftEvent.invalid(
+            "not-signed",
+            "%s executed %s in the name of %s, which never signed it."
+                .formatted(forged.node(), forged.subject(), forged.fact("client")),
+            forged.step("no client signed this"));
+  }
+
+  private @Nullable BftEvent firstForged(
+      History history, List<BftEvent> executions, List<BftEvent> unmatched) {
+    Map<@Nullable Object, BftEvent> executed = BftEvent.byRequest(executions);
+    Map<String, Number> reportedUpTo = new TreeMap<>();
+    for (BftEvent accepted : BftEvent.all(history, BftEvent.ACCEPTED)) {
+      BftEvent execution = executed.get(accepted.request());
+      if (execution != null
+          && accepted.entry().incarnation() <= 1
+          && accepted.replicas().size() > f) {
+        reportedUpTo.merge(
+            accepted.node(), execution.sequence(), (a, b) -> Whole.compare(a, b) < 0 ? b : a);
+      }
+    }
+    Number byAny = reportedUpTo.values().stream().max(Whole::compare).orElse(null);
+    Set<String> nodes = new TreeSet<>();
+    history.nodeEvents().forEach(entry -> nodes.add(entry.node()));
+    for (BftEvent event : unmatched) {
+      if (event.fact("client") instanceof String client) {
+        Number upTo = nodes.contains(client) ? reportedUpTo.get(client) : byAny;
+        if (upTo != null && Whole.compare(event.sequence(), upTo) <= 0) {
+          return event;
+        }
+      }
+    }
+    return null;
+  }
+}
