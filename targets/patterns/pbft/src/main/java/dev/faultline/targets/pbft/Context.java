@@ -1,0 +1,31 @@
+package dev.faultline.targets.pbft;
+
+import dev.faultline.node.Env;
+import java.util.function.BiConsumer;
+
+/**
+ * What the parts of a replica share. Nothing is sent before the log is on disk.
+ *
+ * @param network sends a statement to a node
+ */
+record Context(
+    Env env, Settings settings, Signer signer, Log log, BiConsumer<String, Statement> network) {
+  boolean isPrimaryOf(long view) {
+    return settings.primary(view).equals(env.self());
+  }
+
+  void send(String to, Statement statement) {
+    log.whenDurable(() -> network.accept(to, statement));
+  }
+
+  /** Sends to all other replicas. */
+  void multicast(Statement statement) {
+    log.whenDurable(() -> {
+      for (String replica : settings.replicas()) {
+        if (!replica.equals(env.self())) {
+          network.accept(replica, statement);
+        }
+      }
+    });
+  }
+}

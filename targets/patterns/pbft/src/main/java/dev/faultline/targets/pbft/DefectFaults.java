@@ -1,0 +1,98 @@
+package dev.faultline.targets.pbft;
+
+import dev.faultline.harness.Target.Showing;
+import dev.faultline.spec.Anchor;
+import dev.faultline.spec.Fault;
+import dev.faultline.spec.Fault.Direction;
+import dev.faultline.spec.Fault.Effect;
+import dev.faultline.spec.Fault.Mode;
+import dev.faultline.spec.Shape;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The faults that show each defect. Times are tenths of the time-out. The Byzantine replica is the
+ * same in all rounds, since nothing is claimed with two. {@code r4} is a backup in the first three
+ * views.
+ */
+final class DefectFaults {
+  private static final String PRIMARY = "$primary";
+  private static final String BACKUP = "r4";
+
+  private final Duration timeout;
+  private final List<Fault> round = new ArrayList<>();
+
+  DefectFaults(Duration timeout) {
+    this.timeout = timeout;
+  }
+
+  @Nullable Showing of(Defect defect) {
+    return switch (defect) {
+      case NONE -> null;
+      case COUNT_BY_SEQUENCE -> {
+        round.add(new Fault.Byzantine(id(), at(20), tenths(30), PRIMARY, "equivocate"));
+        yield new Showing(round, tenths(60), 1);
+      }
+      case TRUST_ONE_REPLY -> {
+        round.add(new Fault.Byzantine(id(), at(1), tenths(40), BACKUP, "lie"));
+        yield new Showing(round, tenths(60), 1);
+      }
+      case COUNT_DUPLICATES -> quorumOfTwo();
+      case FORGET_PREPARED -> executedByPrimaryAlone();
+    };
+  }
+
+  /**
+   * The primary reaches only a backup that replays, and executes requests of {@code g1}. Then the
+   * other three go on without it, and give those numbers to requests of {@code g2}. The pauses keep
+   * requests from being under way at the cut.
+   */
+  private Showing quorumOfTwo() {
+    round.add(new Fault.Byzantine(id(), at(21), tenths(11), BACKUP, "replay"));
+    round.add(new Fault.Pause(id(), at(15), tenths(8), "g1"));
+    round.add(new Fault.Pause(id(), at(15), tenths(8), "g2"));
+    cut(20, 12, new Shape.Groups(List.of(List.of(PRIMARY, BACKUP, "g1"), List.of("*"))));
+    cut(29, 25, new Shape.Groups(List.of(List.of(PRIMARY, "g1"), List.of("*"))));
+    return new Showing(round, tenths(60), 2);
+  }
+
+  /**
+   * With one backup away, the other two need the primary's commit, which is slow. So the primary
+   * executes first, and is cut off before they do. The pause decides when the requests come.
+   */
+  private Showing executedByPrimaryAlone() {
+    round.add(new Fault.Pause(id(), at(15), tenths(6), "g1"));
+    cut(20, 12, new Shape.Isolate(BACKUP));
+    round.add(
+        new Fault.LinkFault(
+            id(),
+            at(20),
+            tenths(12),
+            PRIMARY,
+            "role:" + Settings.REPLICA,
+            Direction.OUT,
+            Effect.latency(tenths(5))));
+    cut(29, 25, new Shape.Isolate(PRIMARY));
+    return new Showing(round, tenths(60), 2);
+  }
+
+  /** Connections are closed, so that messages on their way are lost. */
+  private void cut(int from, int lasting, Shape shape) {
+    round.add(
+        new Fault.Partition(id(), at(from), tenths(lasting), shape, Direction.BOTH, Mode.REFUSE));
+  }
+
+  private String id() {
+    return "f" + (round.size() + 1);
+  }
+
+  private Anchor at(int tenths) {
+    return new Anchor.At(tenths(tenths));
+  }
+
+  private Duration tenths(int factor) {
+    return timeout.multipliedBy(factor).dividedBy(10);
+  }
+}

@@ -1,0 +1,84 @@
+package dev.faultline.targets.pbft;
+
+/** Executes committed requests in the order of their sequence numbers, and replies. */
+final class Execution {
+  private final Context context;
+  private final Log log;
+  private final Checkpoints checkpoints;
+  private Registers registers = new Registers();
+  private long executed;
+
+  Execution(Context context, Checkpoints checkpoints) {
+    this.context = context;
+    this.log = context.log();
+    this.checkpoints = checkpoints;
+    if (log.stable().sequence() > 0) {
+      loadCheckpoint();
+    }
+  }
+
+  long executed() {
+    return executed;
+  }
+
+  /** Whether this request or a later one of its session was executed. */
+  boolean isDone(Statement request) {
+    return request.sequence() <= registers.lastNumber(request.session());
+  }
+
+  /** Sends the result, if this is the last request that was executed for its session. */
+  void reply(Statement request) {
+    String session = request.session();
+    if (request.sequence() == registers.lastNumber(session)) {
+      context.send(
+          request.signer(), context.signer().reply(request, registers.lastResult(session)));
+    }
+  }
+
+  /** Goes as far as the log allows. */
+  void advance() {
+    if (log.stable().sequence() > executed) {
+      loadCheckpoint();
+      context.env().event("state-transferred", "sequence", executed);
+    }
+    for (Statement next = log.slot(executed + 1).committed;
+        next != null;
+        next = log.slot(executed + 1).committed) {
+      executed++;
+      execute(next.first());
+      if (executed % Settings.CHECKPOINT_PERIOD == 0) {
+        checkpoints.take(executed, registers.snapshot());
+      }
+    }
+  }
+
+  private void loadCheckpoint() {
+    registers = Registers.of(log.stable().content().toString());
+    executed = log.stable().sequence();
+  }
+
+  /** A request can get a second sequence number, as after a view change; there it does nothing. */
+  private void execute(Statement prePrepare) {
+    if (prePrepare.parts().isEmpty() || isDone(prePrepare.first())) {
+      context.env().event("executed", "sequence", executed, "request", null);
+      return;
+    }
+    Statement request = prePrepare.first();
+    Object result = registers.execute(request);
+    context
+        .env()
+        .event(
+            "executed",
+            "sequence",
+            executed,
+            "request",
+            request.requestId(),
+            "client",
+            request.signer(),
+            "operation",
+            request.operation(),
+            "result",
+            result);
+    reply(request);
+  }
+}

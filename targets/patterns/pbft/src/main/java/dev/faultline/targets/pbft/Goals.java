@@ -1,0 +1,62 @@
+package dev.faultline.targets.pbft;
+
+import dev.faultline.harness.Target.Goal;
+import dev.faultline.history.Entry;
+import dev.faultline.history.History;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Situations that a search should reach, where errors are likely. */
+final class Goals {
+  private Goals() {}
+
+  static List<Goal> all() {
+    return List.of(
+        goal(
+            "prepared-survived",
+            "a new view took over prepared requests",
+            "primary",
+            event -> event.facts().get("reproposed") instanceof Long count && count > 0),
+        goal(
+            "second-view-change",
+            "a view after the second began",
+            "primary",
+            event -> event.facts().get("view") instanceof Long view && view > 1),
+        goal(
+            "state-transferred",
+            "a replica caught up by the checkpoint of others",
+            "state-transferred",
+            event -> true),
+        goal(
+            "null-request",
+            "a sequence number had no request, or one that was executed before",
+            "executed",
+            event -> event.facts().get("request") == null),
+        new Goal(
+            "faulty-primary-replaced",
+            "a Byzantine primary was replaced",
+            Goals::replacedFaultyPrimary));
+  }
+
+  private static Goal goal(String id, String summary, String event, Predicate<Entry.Node> test) {
+    return new Goal(
+        id,
+        summary,
+        h -> h.nodeEvents().stream().anyMatch(e -> e.name().equals(event) && test.test(e)));
+  }
+
+  private static boolean replacedFaultyPrimary(History history) {
+    String primary = "";
+    boolean faulty = false;
+    for (Entry.Node event : history.nodeEvents()) {
+      if (event.name().equals("primary")) {
+        if (faulty) {
+          return true;
+        }
+        primary = event.node();
+      }
+      faulty |= event.name().equals("byzantine") && event.node().equals(primary);
+    }
+    return false;
+  }
+}

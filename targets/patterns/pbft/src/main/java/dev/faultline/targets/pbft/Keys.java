@@ -1,0 +1,61 @@
+package dev.faultline.targets.pbft;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.security.spec.NamedParameterSpec;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Gives each node its signing key and everybody's verification key, as options. Keys follow from
+ * the names of the nodes, so that runs repeat; they are no secrets outside a test.
+ */
+final class Keys {
+  private final Map<String, String> signing = new TreeMap<>();
+  private final Map<String, String> shared = new TreeMap<>();
+
+  Keys(String scheme, Collection<String> nodes) {
+    shared.put("signatures", scheme);
+    for (String node : nodes) {
+      byte[] seed = ("pbft test key of " + node).getBytes(StandardCharsets.UTF_8);
+      if (scheme.equals(Scheme.HMAC)) {
+        add(node, seed, seed);
+      } else {
+        KeyPair pair = ed25519(seed);
+        add(node, pair.getPrivate().getEncoded(), pair.getPublic().getEncoded());
+      }
+    }
+  }
+
+  private void add(String node, byte[] signingKey, byte[] verificationKey) {
+    signing.put(node, Base64.getEncoder().encodeToString(signingKey));
+    shared.put(Scheme.VERIFICATION_KEY + node, Base64.getEncoder().encodeToString(verificationKey));
+  }
+
+  /** The JDK derives a public key only in its generator. SHA1PRNG uses nothing but a first seed. */
+  private static KeyPair ed25519(byte[] seed) {
+    try {
+      SecureRandom seeded = SecureRandom.getInstance("SHA1PRNG");
+      seeded.setSeed(seed);
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
+      generator.initialize(NamedParameterSpec.ED25519, seeded);
+      return generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException(
+          "-o signatures=ed25519: " + e.getMessage() + "; use another JDK, or hmac", e);
+    }
+  }
+
+  /** The options of one node, as a new map. */
+  Map<String, String> of(String node) {
+    Map<String, String> options = new TreeMap<>(shared);
+    options.put(Scheme.SIGNING_KEY, Objects.requireNonNull(signing.get(node), node));
+    return options;
+  }
+}

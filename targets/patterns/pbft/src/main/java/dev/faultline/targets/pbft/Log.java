@@ -1,0 +1,141 @@
+package dev.faultline.targets.pbft;
+
+import dev.faultline.node.Env;
+import dev.faultline.node.Journal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a replica has promised, in memory and on disk. A replica that forgot a vote could contradict
+ * it, and would count as faulty. Executions are not stored: after a restart they are repeated from
+ * the stable checkpoint.
+ */
+final class Log {
+  private final Env env;
+  private final Settings settings;
+  private final Journal journal;
+  private final NavigableMap<Long, Slot> slots = new TreeMap<>();
+  private Statement stable = Statement.stable(0, "", List.of());
+  private @Nullable Statement viewChange;
+  private @Nullable Statement newView;
+
+  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private long appended;
+  private long durable;
+  private boolean syncing;
+
+  private record Waiting(long records, Runnable action) {}
+
+  Log(Env env, Settings settings) {
+    this.env = env;
+    this.settings = settings;
+    journal = new Journal(env.disk(), "log");
+    journal.found().forEach(record -> apply(Statement.fromJson(record.get("statement").value())));
+  }
+
+  /** The view that the replica is in, or is changing to. */
+  long view() {
+    return viewChange == null ? enteredView() : viewChange.view();
+  }
+
+  long enteredView() {
+    return newView == null ? 0 : newView.view();
+  }
+
+  /** Whether the replica still votes in this view. */
+  boolean isActiveIn(long view) {
+    return viewChange == null && view == enteredView();
+  }
+
+  /** Its own, while it waits for a new view. */
+  @Nullable Statement viewChange() {
+    return viewChange;
+  }
+
+  @Nullable Statement newView() {
+    return newView;
+  }
+
+  Statement stable() {
+    return stable;
+  }
+
+  boolean isInWindow(long sequence) {
+    return sequence > stable.sequence() && sequence <= stable.sequence() + Settings.WINDOW;
+  }
+
+  Slot slot(long sequence) {
+    return slots.computeIfAbsent(sequence, n -> new Slot(settings.defect()));
+  }
+
+  /** A copy, in the order of sequence numbers. */
+  List<Slot> slotsAfter(long sequence) {
+    return new ArrayList<>(slots.tailMap(sequence, false).values());
+  }
+
+  void append(Statement statement) {
+    apply(statement);
+    journal.append(Map.of("statement", statement.toJson()));
+    appended++;
+  }
+
+  private void apply(Statement statement) {
+    switch (statement.kind()) {
+      case PRE_PREPARE -> {
+        if (isInWindow(statement.sequence())) {
+          slot(statement.sequence()).proposal = statement;
+        }
+      }
+      case PREPARED -> slot(statement.sequence()).prepared = statement;
+      case STABLE -> {
+        if (statement.sequence() > stable.sequence()) {
+          stable = statement;
+          slots.headMap(stable.sequence(), true).clear();
+        }
+      }
+      case VIEW_CHANGE -> viewChange = statement;
+      case NEW_VIEW -> {
+        newView = statement;
+        viewChange = null;
+        apply(ViewStart.checkpoint(statement.partsOf(Kind.VIEW_CHANGE)));
+        statement.partsOf(Kind.PRE_PREPARE).forEach(this::apply);
+      }
+      default -> throw new IllegalArgumentException("the log takes no " + statement.kind());
+    }
+  }
+
+  /** Runs an action when all that was appended so far is on disk; at once if it is. */
+  void whenDurable(Runnable action) {
+    if (durable == appended) {
+      action.run();
+      return;
+    }
+    waiting.add(new Waiting(appended, action));
+    if (!syncing) {
+      sync();
+    }
+  }
+
+  private void sync() {
+    syncing = true;
+    long records = appended;
+    journal.durable(() -> synced(records), () -> env.timers().after(settings.beat(), this::sync));
+  }
+
+  private void synced(long records) {
+    durable = records;
+    while (!waiting.isEmpty() && waiting.getFirst().records() <= durable) {
+      waiting.removeFirst().action().run();
+    }
+    syncing = false;
+    if (!waiting.isEmpty()) {
+      sync();
+    }
+  }
+}

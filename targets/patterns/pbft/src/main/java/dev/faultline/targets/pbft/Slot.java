@@ -1,0 +1,58 @@
+package dev.faultline.targets.pbft;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a replica knows about one sequence number. */
+final class Slot {
+  /** The pre-prepare that was accepted last. Durable. */
+  @Nullable Statement proposal;
+
+  /** The certificate of the latest view in which it was prepared here. Durable. */
+  @Nullable Statement prepared;
+
+  /** The certificate that lets it be executed. */
+  @Nullable Statement committed;
+
+  private final List<Statement> votes = new ArrayList<>();
+  private final Defect defect;
+
+  Slot(Defect defect) {
+    this.defect = defect;
+  }
+
+  boolean isProposedIn(long view) {
+    return proposal != null && proposal.view() == view;
+  }
+
+  boolean isPreparedIn(long view) {
+    return prepared != null && prepared.view() == view;
+  }
+
+  /** Keeps one prepare and one commit of each replica, those of its latest view. */
+  void add(Statement vote) {
+    for (int i = 0; defect.countsSignersOnce() && i < votes.size(); i++) {
+      Statement earlier = votes.get(i);
+      if (earlier.kind() == vote.kind() && earlier.signer().equals(vote.signer())) {
+        votes.set(i, vote.view() >= earlier.view() ? vote : earlier);
+        return;
+      }
+    }
+    votes.add(vote);
+  }
+
+  List<Statement> votesFor(Statement prePrepare, Kind kind) {
+    List<Statement> found = new ArrayList<>();
+    for (Statement vote : votes) {
+      if (vote.kind() == kind && defect.supports(vote, prePrepare)) {
+        found.add(vote);
+      }
+    }
+    return found;
+  }
+
+  List<Statement> votesBy(String replica) {
+    return votes.stream().filter(vote -> vote.signer().equals(replica)).distinct().toList();
+  }
+}

@@ -1,0 +1,123 @@
+package dev.faultline.targets.pbft;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Replaces a primary under which requests are not executed in time. */
+final class ViewChanges {
+  private static final int MOST_DOUBLINGS = 3;
+
+  private final Context context;
+  private final Log log;
+  private final Ordering ordering;
+  private final Requests requests;
+
+  /** The latest view change of each replica. */
+  private final Map<String, Statement> latest = new TreeMap<>();
+
+  /** View changes since a request was executed; each after the first doubles the time-out. */
+  private int attempts;
+
+  private int beatsWaited;
+
+  ViewChanges(Context context, Ordering ordering, Requests requests) {
+    this.context = context;
+    this.log = context.log();
+    this.ordering = ordering;
+    this.requests = requests;
+    Statement own = log.viewChange();
+    if (own != null) {
+      latest.put(own.signer(), own);
+    }
+  }
+
+  void onProgress() {
+    attempts = 0;
+  }
+
+  void beat() {
+    if (log.viewChange() == null) {
+      beatsWaited = requests.beat();
+    } else if (viewsFrom(log.view()).size() >= Settings.QUORUM) {
+      // Without a quorum the timer stands, or a replica that is cut off would run ahead for ever.
+      beatsWaited++;
+    }
+    if (beatsWaited > (Settings.PATIENCE << Math.clamp(attempts - 1L, 0, MOST_DOUBLINGS))) {
+      changeTo(log.view() + 1);
+    }
+  }
+
+  private List<Long> viewsFrom(long least) {
+    return latest.values().stream().map(Statement::view).filter(v -> v >= least).sorted().toList();
+  }
+
+  private void changeTo(long view) {
+    attempts++;
+    beatsWaited = 0;
+    List<Statement> certificates = new ArrayList<>(List.of(log.stable()));
+    for (Slot slot : log.slotsAfter(0)) {
+      if (slot.prepared != null) {
+        certificates.add(slot.prepared);
+      }
+    }
+    Statement change = context.signer().sign(Kind.VIEW_CHANGE, view, 0, "", certificates);
+    log.append(change);
+    context.env().event("view-change", "view", view);
+    context.multicast(change);
+    onViewChange(change);
+  }
+
+  /** Whether a view change or new view is about a view that this replica can still enter. */
+  boolean needs(Statement statement) {
+    Statement known = latest.get(statement.signer());
+    return statement.view() > log.enteredView()
+        && statement.view() >= log.view()
+        && (statement.kind() == Kind.NEW_VIEW || known == null || known.view() < statement.view());
+  }
+
+  void onViewChange(Statement change) {
+    latest.put(change.signer(), change);
+    long view = log.view();
+    List<Long> ahead = viewsFrom(view + 1);
+    if (ahead.size() > Settings.F) {
+      // At least one correct replica has gone so far.
+      changeTo(ahead.getFirst());
+    } else if (log.viewChange() != null && context.isPrimaryOf(view)) {
+      List<Statement> changes = latest.values().stream().filter(c -> c.view() == view).toList();
+      if (changes.size() >= Settings.QUORUM) {
+        announce(view, changes);
+      }
+    }
+  }
+
+  private void announce(long view, List<Statement> changes) {
+    Signer signer = context.signer();
+    List<Statement> parts = new ArrayList<>(changes);
+    ViewStart.requests(changes, context.settings().defect())
+        .forEach((sequence, request) -> parts.add(signer.prePrepare(view, sequence, request)));
+    Statement newView = signer.sign(Kind.NEW_VIEW, view, 0, "", parts);
+    onNewView(newView);
+    context
+        .env()
+        .event("primary", "view", view, "reproposed", (long) parts.size() - changes.size());
+    context.multicast(newView);
+  }
+
+  void onNewView(Statement newView) {
+    log.append(newView);
+    requests.onNewView();
+    ordering.resume();
+  }
+
+  /** Sends what a replica lacks that entered this view last. */
+  void resend(String to, long itsView) {
+    for (Statement statement : Arrays.asList(log.newView(), log.viewChange())) {
+      if (statement != null && statement.view() > itsView) {
+        context.send(to, statement);
+      }
+    }
+  }
+}
