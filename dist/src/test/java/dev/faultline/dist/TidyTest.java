@@ -103,6 +103,7 @@ class TidyTest {
             List.of(),
             List.of(
                 allow("/harness/plan/Planner", "draws the seed"),
+                allow("/pbft/Keys", "gives the JDK's key generator a fixed seed"),
                 allow("/local/Addresses", "picks a block of loopback addresses that is free"),
                 allow("/blocking/kernel/Entropy", "seeds the randomness of a simulated JVM"),
                 allow("/proxy/ToxiproxyControl", "tries free ports"))),

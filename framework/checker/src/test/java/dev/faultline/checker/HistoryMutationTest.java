@@ -2,6 +2,7 @@ package dev.faultline.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checker.bft.BftRulesTest;
 import dev.faultline.checker.hlc.HlcHistories;
 import dev.faultline.history.History;
 import dev.faultline.history.Operation;
@@ -407,6 +408,9 @@ final class HistoryMutationTest {
     }
     for (String rule : List.of("no-lost-write", "causal", "snapshot")) {
       HISTORIES.put("mvcc." + rule, HlcHistories.STORE);
+    }
+    for (String rule : List.of("agreement", "at-most-once", "signed-requests", "reply-quorum")) {
+      HISTORIES.put("bft." + rule, BftRulesTest.CORRECT);
     }
     HISTORIES.put("isolation", ISOLATED);
     HISTORIES.put("events.versions", STORE);

@@ -41,6 +41,7 @@ final class PatternsPage {
   /** Of each pattern, the pages of the compendium that it belongs to. */
   private static final String PAGES =
       """
+      Byzantine Fault Tolerance | coordination/consensus
       CQRS | data-management/cqrs
       Consensus | coordination/consensus
       Deduplication | data-management/deduplication
