@@ -29,7 +29,7 @@ public final class MembershipWorkload implements Workload {
   /** Views of each node within the detection time, unless a rate is asked for. */
   private static final int VIEWS = 10;
 
-  private static final int VIEWS_PER_ASSIGNMENT = 3;
+  private static final double VIEW_SHARE = 0.7;
 
   @Override
   public String id() {
@@ -80,17 +80,17 @@ public final class MembershipWorkload implements Workload {
   @Override
   public Generator generator(Plan plan) {
     int nodes = plan.served().size();
-    double rate = plan.setup().rate();
-    long round =
-        rate > 0
-            ? (long) (1e9 * nodes * (VIEWS_PER_ASSIGNMENT + 1) / VIEWS_PER_ASSIGNMENT / rate)
-            : plan.timing().detection().toNanos() / VIEWS;
-    Duration gap = Duration.ofNanos(round * VIEWS_PER_ASSIGNMENT / nodes);
-    Generator assignments = Generators.stagger("membership/pace", gap, assignments(plan, "o"));
+    double usual = 1e9 * VIEWS * nodes / plan.timing().detection().toNanos() / VIEW_SHARE;
+    double rate = WorkloadSupport.rate(plan, usual);
+    Generator assignments = Generators.rate("membership/pace", rate * (1 - VIEW_SHARE), assignments(plan, "o"));
+    if (simulated(plan)) {
+      Generator views = Generators.onDuty(OBSERVER, Generators.ops("membership/view", Generators.call("view", null, null)));
+      return Generators.any(Generators.rate("membership/views", rate * VIEW_SHARE, views), assignments);
+    }
     // Real nodes start one after another, and need time to find each other.
     return Generators.any(
-        views(plan, Duration.ofNanos(round)),
-        Generators.concat(Generators.sleep(tenths(plan, simulated(plan) ? 1 : 10)), assignments));
+        views(plan, Duration.ofNanos((long) (1e9 * nodes / (rate * VIEW_SHARE)))),
+        Generators.concat(Generators.sleep(tenths(plan, 10)), assignments));
   }
 
   private static Generator assignments(Plan plan, String prefix) {

@@ -38,7 +38,8 @@ final class DefectFaults {
                   Fault.Mode.DROP),
               70);
       // The restarted node is ignored for as long as it had run before.
-      case NO_INCARNATION -> rounds(new Fault.Kill("f1", at(40), tenths(3), "n2"), 100);
+      // A shorter kill would count as overrun where a restart is slow.
+      case NO_INCARNATION -> rounds(new Fault.Kill("f1", at(40), tenths(20), "n2"), 120);
     };
   }
 

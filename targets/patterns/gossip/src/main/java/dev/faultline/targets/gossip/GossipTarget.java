@@ -203,7 +203,7 @@ public final class GossipTarget implements PatternTarget {
   /** Long enough for a fault to outlast the bound of its detection. */
   @Override
   public Extent extent(Setup setup) {
-    return Extent.of(settings(setup).timeout().multipliedBy(4), 48);
+    return Extent.of(settings(setup).timeout().multipliedBy(4), 40);
   }
 
   @Override
