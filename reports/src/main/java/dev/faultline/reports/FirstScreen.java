@@ -171,6 +171,7 @@ final class FirstScreen {
     if (judgement.status() == Status.VALID) {
       html.leaf("h2", "What held").line();
       HtmlSections.properties(html, findings.held());
+      Measures.lines(findings.held()).forEach(line -> html.leaf("p", line + ".").line());
       for (String line : Words.sensitivity(judgement.sensitivity())) {
         html.leaf("p", line + ".", "class", "quiet").line();
       }

@@ -77,6 +77,7 @@ public final class TextReport implements Report.Screen {
       held(page, judgement, findings, everything);
     }
     page.field("exercised", exercised(judgement));
+    Measures.lines(findings.held()).forEach(line -> page.field("measured", line));
     if (!valid) {
       held(page, judgement, findings, everything);
     }
