@@ -10,6 +10,8 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What checkers see of an object that slips once: recordings of correct objects, and the same with
@@ -57,48 +59,58 @@ public final class Detection {
     List<Found> rows = new ArrayList<>();
     List<Scenario> scenes = Scenario.all();
     for (int s = 0; s < scenes.size(); s++) {
-      rows.addAll(judge(scenes.get(s), Samples.mix(seed, s)));
+      Scenario scene = scenes.get(s);
+      Source source =
+          (number, slip) -> {
+            List<OperationDraft> drafts = Recording.of(scene, number, slip);
+            return drafts == null ? null : OperationDraft.history(drafts);
+          };
+      rows.addAll(judge(scene.name(), scene.properties(), source, Samples.mix(seed, s)));
     }
+    rows.addAll(judge("views", Clusters.properties(), Clusters::views, seed));
     return rows;
   }
 
-  private List<Found> judge(Scenario scene, long own) {
+  /** Makes a recording, with a slip or without; null if there is no place for the slip. */
+  private interface Source {
+    @Nullable History record(long seed, @Nullable InjectedBug slip);
+  }
+
+  private List<Found> judge(
+      String object, Map<String, Map<String, ?>> properties, Source source, long own) {
     List<History> good = new ArrayList<>();
     Map<InjectedBug, List<History>> bad = new EnumMap<>(InjectedBug.class);
     for (int n = 0; n < recordings; n++) {
       long number = Samples.mix(own, n);
       for (InjectedBug slip : InjectedBug.values()) {
         List<History> of = bad.computeIfAbsent(slip, x -> new ArrayList<>());
-        List<OperationDraft> rows = Recording.of(scene, number, slip);
-        if (rows != null) {
-          of.add(OperationDraft.history(rows));
+        History history = source.record(number, slip);
+        if (history != null) {
+          of.add(history);
         }
       }
-      List<OperationDraft> rows = Recording.of(scene, number, null);
-      good.add(OperationDraft.history(rows == null ? List.of() : rows));
+      good.add(Objects.requireNonNull(source.record(number, null)));
     }
     List<Found> told = new ArrayList<>();
-    scene
-        .properties()
-        .forEach((property, params) -> {
-          int alarms = 0;
-          int unknown = 0;
-          for (History history : good) {
-            Verdict verdict = verdict(property, params, history);
-            alarms += verdict instanceof Verdict.Invalid ? 1 : 0;
-            unknown += verdict instanceof Verdict.Unknown ? 1 : 0;
-          }
-          Map<String, Share> shares = new LinkedHashMap<>();
-          bad.forEach((slip, histories) -> {
-            int found = 0;
-            for (History history : histories) {
-              Verdict verdict = verdict(property, params, history);
-              found += verdict instanceof Verdict.Invalid ? 1 : 0;
-            }
-            shares.put(slip.word(), new Share(histories.size(), found));
-          });
-          told.add(new Found(property, scene.name(), alarms, unknown, shares));
-        });
+    properties.forEach((property, params) -> {
+      int alarms = 0;
+      int unknown = 0;
+      for (History history : good) {
+        Verdict verdict = verdict(property, params, history);
+        alarms += verdict instanceof Verdict.Invalid ? 1 : 0;
+        unknown += verdict instanceof Verdict.Unknown ? 1 : 0;
+      }
+      Map<String, Share> shares = new LinkedHashMap<>();
+      bad.forEach((slip, histories) -> {
+        int found = 0;
+        for (History history : histories) {
+          Verdict verdict = verdict(property, params, history);
+          found += verdict instanceof Verdict.Invalid ? 1 : 0;
+        }
+        shares.put(slip.word(), new Share(histories.size(), found));
+      });
+      told.add(new Found(property, object, alarms, unknown, shares));
+    });
     return told;
   }
 

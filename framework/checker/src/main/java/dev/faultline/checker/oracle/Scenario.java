@@ -122,6 +122,7 @@ record Scenario(
         made("mvcc", VersionedKey.store(), "mvcc.no-lost-write", "mvcc.causal", "mvcc.snapshot")
             .ending("snapshot"));
     all.addAll(Capabilities.scenarios());
+    all.add(made("assignments", Clusters.assignments(), "own.one-per-epoch", "own.epoch-order"));
     return all;
   }
 
