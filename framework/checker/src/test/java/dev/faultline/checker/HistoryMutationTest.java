@@ -413,6 +413,7 @@ final class HistoryMutationTest {
       HISTORIES.put("bft." + rule, BftRulesTest.CORRECT);
     }
     HISTORIES.put("isolation", ISOLATED);
+    ClusterHistory.PROPERTIES.forEach(property -> HISTORIES.put(property, ClusterHistory.TEXT));
     HISTORIES.put("events.versions", STORE);
     HISTORIES.put("events.state", STORE);
     for (String property : List.of("faithful", "position", "current")) {

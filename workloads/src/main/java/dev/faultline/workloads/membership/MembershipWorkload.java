@@ -82,10 +82,14 @@ public final class MembershipWorkload implements Workload {
     int nodes = plan.served().size();
     double usual = 1e9 * VIEWS * nodes / plan.timing().detection().toNanos() / VIEW_SHARE;
     double rate = WorkloadSupport.rate(plan, usual);
-    Generator assignments = Generators.rate("membership/pace", rate * (1 - VIEW_SHARE), assignments(plan, "o"));
+    Generator assignments =
+        Generators.rate("membership/pace", rate * (1 - VIEW_SHARE), assignments(plan, "o"));
     if (simulated(plan)) {
-      Generator views = Generators.onDuty(OBSERVER, Generators.ops("membership/view", Generators.call("view", null, null)));
-      return Generators.any(Generators.rate("membership/views", rate * VIEW_SHARE, views), assignments);
+      Generator views =
+          Generators.onDuty(
+              OBSERVER, Generators.ops("membership/view", Generators.call("view", null, null)));
+      return Generators.any(
+          Generators.rate("membership/views", rate * VIEW_SHARE, views), assignments);
     }
     // Real nodes start one after another, and need time to find each other.
     return Generators.any(

@@ -1,0 +1,27 @@
+package dev.faultline.targets.gossip;
+
+import dev.faultline.junit.FaultTest;
+import dev.faultline.junit.SystemRun;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** The same nodes as processes, on this machine and in containers. */
+final class GossipProcessesTest {
+  @FaultTest(target = "gossip", faults = "pause", runs = 1, time = "5s")
+  void itHoldsAsProcesses() {}
+
+  @Test
+  void itHoldsInContainers() throws IOException, InterruptedException {
+    SystemRun.needsContainers();
+    String plan =
+        """
+        {"faults": [
+          {"id": "f1", "do": "partition", "isolate": "n1", "from": {"at": "1.5s"}, "for": "2s"},
+          {"id": "f2", "do": "kill", "node": "n2", "from": {"at": "4.5s"}, "for": "500ms"}]}
+        """;
+    SystemRun.of(GossipProcessesTest.class, "gossip", "membership")
+        .plan(plan)
+        .lasting(6)
+        .holds("kill");
+  }
+}
