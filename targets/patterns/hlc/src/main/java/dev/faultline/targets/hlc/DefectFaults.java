@@ -40,7 +40,8 @@ final class DefectFaults {
     Fault step = step(RESTART_STEP);
     Duration end = BEGIN.plus(step.lasting());
     Fault kill = new Fault.Kill("f2", new Anchor.At(end.plus(MOMENT)), MOMENT, NODE);
-    return new Showing(List.of(step, kill), end.plus(RESTART_STEP).plusSeconds(1), ROUNDS);
+    // On a busy machine a restart may outlast the step, so there are more rounds.
+    return new Showing(List.of(step, kill), end.plus(RESTART_STEP).plusSeconds(1), 2 * ROUNDS);
   }
 
   /** Lasts long enough to take effect also through the path to a time server. */
