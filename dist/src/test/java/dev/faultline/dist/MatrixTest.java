@@ -42,7 +42,7 @@ class MatrixTest {
         });
     assertThat(Files.readString(dir.resolve("matrix.md")))
         .contains("## grants", "## raft", "## register", "| correct | · | · |")
-        .contains("| no-fencing † | · | **a 1/1** |");
+        .contains("| no-fencing † | · | **f 1/1** |");
   }
 
   @Test
@@ -58,7 +58,7 @@ class MatrixTest {
             "--schedules=5",
             "--json");
     assertThat(answer.exit()).as(answer.out() + answer.err()).isZero();
-    assertThat(JsonView.of("matrix", Json.read(answer.out())).get("cells").list()).hasSize(18);
+    assertThat(JsonView.of("matrix", Json.read(answer.out())).get("cells").list()).hasSize(39);
   }
 
   @Test
