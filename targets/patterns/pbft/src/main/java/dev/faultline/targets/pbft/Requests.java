@@ -14,8 +14,12 @@ final class Requests {
     boolean proposed;
     int beats;
 
+    /** The request from whose arrival the beats are counted. */
+    Statement timed;
+
     Pending(Statement request) {
       this.request = request;
+      timed = request;
     }
   }
 
@@ -64,6 +68,10 @@ final class Requests {
     long view = context.log().view();
     int longest = 0;
     for (Pending pending : bySession.values()) {
+      if (execution.isDone(pending.timed)) {
+        pending.timed = pending.request;
+        pending.beats = 0;
+      }
       pending.beats++;
       longest = Math.max(longest, pending.beats);
       if (pending.beats % 2 == 0 && !context.isPrimaryOf(view)) {
