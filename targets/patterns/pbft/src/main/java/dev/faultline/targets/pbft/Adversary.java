@@ -74,9 +74,9 @@ final class Adversary {
     }
   }
 
-  /** The last replica always, and the one before it in every other checkpoint period. */
+  /** The last replica always, and the one before it in every other view. */
   private boolean isDeceived(String to, Statement statement) {
-    long deceived = 1 + statement.sequence() / Settings.CHECKPOINT_PERIOD % 2;
+    long deceived = 1 + statement.view() % 2;
     return statement.signer().equals(env.self()) && others.indexOf(to) >= others.size() - deceived;
   }
 

@@ -63,19 +63,19 @@ final class DefectFaults {
    * executes first, and is cut off before they do. The pause decides when the requests come.
    */
   private Showing executedByPrimaryAlone() {
-    round.add(new Fault.Pause(id(), at(15), tenths(6), "g1"));
-    cut(20, 12, new Shape.Isolate(BACKUP));
+    round.add(new Fault.Pause(id(), at(22), tenths(9), "g1"));
+    cut(30, 12, new Shape.Isolate(BACKUP));
     round.add(
         new Fault.LinkFault(
             id(),
-            at(20),
-            tenths(12),
+            at(15),
+            tenths(27),
             PRIMARY,
             "role:" + Settings.REPLICA,
             Direction.OUT,
             Effect.latency(tenths(5))));
-    cut(29, 25, new Shape.Isolate(PRIMARY));
-    return new Showing(round, tenths(60), 2);
+    cut(39, 25, new Shape.Isolate(PRIMARY));
+    return new Showing(round, tenths(70), 2);
   }
 
   /** Connections are closed, so that messages on their way are lost. */

@@ -73,7 +73,7 @@ public final class PbftTarget implements PatternTarget {
       case COUNT_BY_SEQUENCE -> disagreement("byzantine.equivocate", plan);
       case COUNT_DUPLICATES, FORGET_PREPARED -> disagreement(plan);
       case TRUST_ONE_REPLY ->
-          List.of(Breach.of(REPLIES, "none", plan), Breach.of(LINEARIZABLE, "byzantine.lie"));
+          List.of(Breach.of(REPLIES, "none", plan), Breach.of(LINEARIZABLE, "byzantine.lie", plan));
     };
   }
 

@@ -56,11 +56,13 @@ final class Validator {
         && prePrepare.content().equals(signer.digest(parts));
   }
 
-  private static boolean certifies(Statement certificate, Kind votes, int needed) {
+  private boolean certifies(Statement certificate, Kind votes, int needed) {
     return beginsWith(certificate, Kind.PRE_PREPARE)
         && certificate.view() == certificate.first().view()
         && certificate.sequence() == certificate.first().sequence()
-        && signers(certificate, votes, certificate.first()::matches) >= needed;
+        && signers(
+                certificate, votes, vote -> settings.defect().supports(vote, certificate.first()))
+            >= needed;
   }
 
   private boolean isStable(Statement stable) {
