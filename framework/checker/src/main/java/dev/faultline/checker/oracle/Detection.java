@@ -68,6 +68,7 @@ public final class Detection {
       rows.addAll(judge(scene.name(), scene.properties(), source, Samples.mix(seed, s)));
     }
     rows.addAll(judge("views", Clusters.properties(), Clusters::views, seed));
+    rows.addAll(judge("replicas", ReplicatedCounter.properties(), ReplicatedCounter::events, seed));
     return rows;
   }
 
