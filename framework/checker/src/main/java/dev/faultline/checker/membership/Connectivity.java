@@ -1,8 +1,11 @@
 package dev.faultline.checker.membership;
 
+import dev.faultline.history.Entry;
 import dev.faultline.history.History;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Who certainly could hear whom, and who certainly could not. Nothing is known before time 0. */
 final class Connectivity {
@@ -13,12 +16,27 @@ final class Connectivity {
 
   Connectivity(History history, List<View> views, Assumptions assumptions) {
     this.assumptions = assumptions;
-    members =
-        assumptions.members().isEmpty()
-            ? views.stream().map(View::node).distinct().sorted().toList()
-            : assumptions.members();
+    members = present(history, views, assumptions.members());
     disturbances = Disturbance.of(history, members);
     responsiveness = new Responsiveness(views, assumptions.stall());
+  }
+
+  /** A shrunk run has fewer nodes than its parameters name: those that never started are none. */
+  private static List<String> present(History history, List<View> views, List<String> named) {
+    if (named.isEmpty()) {
+      return views.stream().map(View::node).distinct().sorted().toList();
+    }
+    Set<String> seen = new HashSet<>();
+    for (Entry.Node event : history.nodeEvents()) {
+      if (event.name().equals("started")) {
+        seen.add(event.node());
+      }
+    }
+    if (seen.isEmpty() || seen.containsAll(named)) {
+      return named;
+    }
+    views.forEach(view -> seen.add(view.node()));
+    return named.stream().filter(seen::contains).toList();
   }
 
   List<String> members() {

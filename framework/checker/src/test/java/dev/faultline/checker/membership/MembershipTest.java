@@ -86,6 +86,13 @@ final class MembershipTest {
   }
 
   @Test
+  void aNodeThatNeverStartedIsNoMember() {
+    String two = "a#1 event started {}\nb#1 event started {}";
+    expect("valid 1", ACCURACY, two, view(1000, "b", "a b"));
+    expect("false-suspicion", ACCURACY, two, "c#1 event started {}", view(1000, "b", "a b"));
+  }
+
+  @Test
   void clocksAndOtherLinksExcuseNothing() {
     expect("false-suspicion", ACCURACY, fault("clock.step", "'node':'b'"), view(1500, "b", "b c"));
     expect("false-suspicion", ACCURACY, cut("a→c c1→b"), view(1500, "b", "b c"));
