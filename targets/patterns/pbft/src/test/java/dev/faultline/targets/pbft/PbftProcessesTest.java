@@ -1,0 +1,24 @@
+package dev.faultline.targets.pbft;
+
+import dev.faultline.junit.FaultTest;
+import dev.faultline.junit.SystemRun;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** The same nodes as processes, on this machine and in containers. */
+final class PbftProcessesTest {
+  @FaultTest(target = "pbft", faults = "byzantine.equivocate", runs = 1, time = "6s")
+  void itHoldsAsProcesses() {}
+
+  @Test
+  void itHoldsInContainers() throws IOException, InterruptedException {
+    SystemRun.needsContainers();
+    String plan =
+        """
+        {"faults": [
+          {"id": "f1", "do": "byzantine", "node": "r4", "behavior": "lie", "from": {"at": "3s"}, "for": "1500ms"},
+          {"id": "f2", "do": "kill", "node": "r1", "from": {"at": "5s"}, "for": "500ms"}]}
+        """;
+    SystemRun.of(PbftProcessesTest.class, "pbft", "register").plan(plan).lasting(8).holds("kill");
+  }
+}
