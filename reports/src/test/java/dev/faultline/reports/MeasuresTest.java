@@ -21,6 +21,6 @@ final class MeasuresTest {
         new TreeMap<>(Map.of("count", 2L, "meanTimeNanos", 120_000_000L, "perMinute", 0.12345));
     Verdict measured = new Verdict.Valid(1, Map.of("measures", measures));
     assertThat(Measures.lines(List.of(held(new Verdict.Valid(1)), held(measured))))
-        .containsExactly("p: count 2, mean time 120 ms, per minute 0.123");
+        .containsExactly("p: count 2, mean time 120\u00a0ms, per minute 0.123");
   }
 }
