@@ -73,11 +73,21 @@ final class ByzantineInjection implements Injection {
 
   @Override
   public CompletableFuture<Proof> prove() {
-    return await(() -> new Proof(messages() > 0, facts()), fault.lasting());
+    // What the node did in the last moments is known only from its answer to the end.
+    return await(this::acted, fault.lasting())
+        .thenCompose(seen -> seen.proven() ? CompletableFuture.completedFuture(seen) : undo())
+        .thenApply(seen -> acted());
+  }
+
+  private Proof acted() {
+    return new Proof(messages() > 0, facts());
   }
 
   @Override
   public CompletableFuture<Proof> undo() {
+    if (over) {
+      return CompletableFuture.completedFuture(ended());
+    }
     ending = true;
     order();
     return await(this::ended, ENDS_WITHIN)
