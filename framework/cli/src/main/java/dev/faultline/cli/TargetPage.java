@@ -93,9 +93,6 @@ final class TargetPage {
 
   private static String under(Claim claim) {
     StringBuilder text = new StringBuilder(String.join(" ", claim.under()));
-    if (claim.maxOffset() != null) {
-      text.append(" (offset up to ").append(claim.maxOffset().toMillis()).append("ms)");
-    }
     if (claim.maxByzantine() != Long.MAX_VALUE) {
       text.append(" (Byzantine nodes: up to ").append(claim.maxByzantine()).append(')');
     }

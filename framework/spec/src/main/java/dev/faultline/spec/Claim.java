@@ -1,8 +1,6 @@
 package dev.faultline.spec;
 
-import dev.faultline.json.Durations;
 import dev.faultline.json.JsonView;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param maxDriftPpm largest rate error that the promise bears, either way
  * @param when options and the values under which the promise is made
  * @param source where the promise is made, for people
- * @param maxOffset how far a wall clock may be off, either way; null for any distance
  * @param maxByzantine how many different nodes may be Byzantine in the course of a run
  */
 public record Claim(
@@ -28,7 +25,6 @@ public record Claim(
     long maxDriftPpm,
     Map<String, List<String>> when,
     String source,
-    @Nullable Duration maxOffset,
     long maxByzantine) {
   public Claim {
     under = List.copyOf(under);
@@ -36,24 +32,19 @@ public record Claim(
     when = Collections.unmodifiableMap(new TreeMap<>(when));
   }
 
-  /** A promise without a bound on offsets of clocks or on Byzantine nodes. */
+  /** A promise without a bound on Byzantine nodes. */
   public Claim(
       String property,
       List<String> under,
       long maxDriftPpm,
       Map<String, List<String>> when,
       String source) {
-    this(property, under, maxDriftPpm, when, source, null, Long.MAX_VALUE);
-  }
-
-  /** The same, only while no wall clock is further off than this. */
-  public Claim upToOffset(Duration offset) {
-    return new Claim(property, under, maxDriftPpm, when, source, offset, maxByzantine);
+    this(property, under, maxDriftPpm, when, source, Long.MAX_VALUE);
   }
 
   /** The same, only in runs in which at most so many different nodes were Byzantine. */
   public Claim upToByzantine(int nodes) {
-    return new Claim(property, under, maxDriftPpm, when, source, maxOffset, nodes);
+    return new Claim(property, under, maxDriftPpm, when, source, nodes);
   }
 
   /** A promise under these kinds, of any magnitude, whatever the options. */
@@ -79,9 +70,7 @@ public record Claim(
         return "claimed up to a drift of " + maxDriftPpm + "ppm";
       }
     }
-    return maxOffset != null && ClockOffsets.largest(plan).compareTo(maxOffset) > 0
-        ? "claimed up to a clock offset of " + Durations.format(maxOffset)
-        : null;
+    return null;
   }
 
   /** The JSON form. */
@@ -91,9 +80,6 @@ public record Claim(
     map.put("under", under);
     if (maxDriftPpm != Long.MAX_VALUE) {
       map.put("maxDriftPpm", maxDriftPpm);
-    }
-    if (maxOffset != null) {
-      map.put("maxOffset", Durations.format(maxOffset));
     }
     if (maxByzantine != Long.MAX_VALUE) {
       map.put("maxByzantine", maxByzantine);
@@ -108,7 +94,6 @@ public record Claim(
   /** Reads the JSON form. */
   public static Claim fromJson(JsonView view) {
     JsonView drift = view.find("maxDriftPpm");
-    JsonView offset = view.find("maxOffset");
     JsonView byzantine = view.find("maxByzantine");
     JsonView when = view.find("when");
     Map<String, List<String>> options = new LinkedHashMap<>();
@@ -121,7 +106,6 @@ public record Claim(
         drift == null ? Long.MAX_VALUE : drift.integer(),
         options,
         view.get("source").string(),
-        offset == null ? null : Bounds.offset(offset),
         byzantine == null ? Long.MAX_VALUE : byzantine.integer());
   }
 }

@@ -5,7 +5,6 @@ import dev.faultline.harness.judge.Judgement.Finding;
 import dev.faultline.harness.judge.Judgement.Standing;
 import dev.faultline.spec.CheckerSpec;
 import dev.faultline.spec.Claim;
-import dev.faultline.spec.Fault;
 import dev.faultline.spec.RunSpec;
 import java.util.List;
 import java.util.Set;
@@ -79,9 +78,6 @@ final class Standings {
       return faults.unbounded(f -> true);
     }
     Claim claim = claim(property);
-    if (claim != null && claim.maxOffset() != null) {
-      return faults.unbounded(f -> f instanceof Fault.Clock);
-    }
     return claim != null && claim.maxDriftPpm() != Long.MAX_VALUE
         ? faults.unbounded(f -> f.kinds().contains("clock.rate"))
         : null;
