@@ -149,7 +149,7 @@ final class ClockRules {
       List<ClockEvent> events, ClockEvent receipt, String remark) {
     Timestamp received = receipt.received();
     for (ClockEvent event : events) {
-      if (event.timestamp.equals(received) && !received.equals(event.received())) {
+      if (event.timestamp.equals(received) && !event.timestamp.equals(event.received())) {
         return List.of(event.step(null), receipt.step(remark));
       }
     }

@@ -136,12 +136,11 @@ public final class PbftTarget implements PatternTarget {
 
   @Override
   public List<CheckerSpec> checkers() {
-    Map<String, Object> tolerated = Map.of("f", (long) Settings.F);
     return List.of(
         CheckerSpec.of(AGREEMENT),
         CheckerSpec.of(ONCE),
-        new CheckerSpec(SIGNED, tolerated),
-        new CheckerSpec(REPLIES, tolerated));
+        new CheckerSpec(SIGNED, Map.of("f", (long) Settings.F)),
+        new CheckerSpec(REPLIES, Map.of("f", (long) Settings.F)));
   }
 
   @Override
