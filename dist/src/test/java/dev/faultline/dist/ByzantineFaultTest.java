@@ -48,7 +48,7 @@ class ByzantineFaultTest {
   @ParameterizedTest
   @ValueSource(strings = {"equivocate", "lie", "withhold", "replay"})
   void theReceiptCountsMessages(String behavior) {
-    Judgement judgement = run("pbft", byzantine(behavior, "n1", 1));
+    Judgement judgement = run("pbft", byzantine(behavior, "r1", 1));
     assertThat(judgement.status()).as("%s", judgement).isEqualTo(Status.VALID);
     assertThat((Long) judgement.faults().get(0).receipt().get("messages affected")).isPositive();
   }
@@ -58,8 +58,8 @@ class ByzantineFaultTest {
     Judgement judgement =
         run(
             "pbft",
-            byzantine("lie", "n2", 2),
-            "{'do':'pause','node':'n2','from':{'at':'1s'},'for':'4s'}");
+            byzantine("lie", "r2", 2),
+            "{'do':'pause','node':'r2','from':{'at':'1s'},'for':'4s'}");
     assertThat(judgement.status()).isEqualTo(Status.VOID);
     assertThat(judgement.reasons()).anyMatch(reason -> reason.contains("messages affected 0"));
   }
@@ -70,20 +70,20 @@ class ByzantineFaultTest {
     Judgement judgement =
         run(
             "pbft",
-            byzantine("lie", "n2", 1),
-            "{'do':'kill','node':'n2','from':{'at':'%s'},'for':'1s'}".formatted(at));
+            byzantine("lie", "r2", 1),
+            "{'do':'kill','node':'r2','from':{'at':'%s'},'for':'1s'}".formatted(at));
     assertThat(judgement.faults()).hasSize(2).allMatch(FaultRecord::proven);
   }
 
   @Test
   void nodesAreCountedOverTheWholeRun() {
-    String first = byzantine("lie", "n2", 1);
-    assertThat(run("pbft", first, byzantine("lie", "n2", 4)).findings())
+    String first = byzantine("lie", "r2", 1);
+    assertThat(run("pbft", first, byzantine("lie", "r2", 4)).findings())
         .allMatch(f -> f.standing() == Standing.CLAIMED);
-    assertThat(run("pbft", first, byzantine("lie", "n3", 4)).findings())
+    assertThat(run("pbft", first, byzantine("lie", "r3", 4)).findings())
         .filteredOn(f -> f.property().equals("linearizable"))
         .extracting(f -> f.reason())
-        .containsExactly("2 nodes were Byzantine (n2, n3); claimed for up to 1");
+        .containsExactly("2 nodes were Byzantine (r2, r3); claimed for up to 1");
   }
 
   @Test
@@ -102,7 +102,7 @@ class ByzantineFaultTest {
       assertThat(nodes).hasSizeLessThan(2);
       ever.addAll(nodes);
     }
-    assertThat(ever).containsExactly("n1", "n2", "n3", "n4");
+    assertThat(ever).containsExactly("r1", "r2", "r3", "r4");
   }
 
   @Test

@@ -52,7 +52,7 @@ final class FaultPlanTest {
   void everyFaultSurvivesItsJsonForm() {
     FaultPlan plan = plan(PLAN);
     assertThat(plan(Json.write(plan.toJson()))).isEqualTo(plan);
-    assertThat(plan.faults()).extracting(Fault::id).doesNotHaveDuplicates().hasSize(20);
+    assertThat(plan.faults()).extracting(Fault::id).doesNotHaveDuplicates().hasSize(24);
   }
 
   @Test
