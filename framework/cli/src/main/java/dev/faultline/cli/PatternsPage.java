@@ -45,11 +45,13 @@ final class PatternsPage {
       CQRS | data-management/cqrs
       Consensus | coordination/consensus
       Deduplication | data-management/deduplication
+      Emergent Leader | coordination/emergent-leader
       Event Sourcing | data-management/event-sourcing
       Event Streaming | architecture/event-streaming
       Generation Clock | coordination/generation-clock
       Heartbeat | resilience/heartbeat
       High-Water Mark | coordination/low-high-water-marks
+      Hybrid Logical Clocks | coordination/hlc
       Leader Election | coordination/leader-election
       Lease | coordination/lease
       Log Replication | coordination/leader-follower

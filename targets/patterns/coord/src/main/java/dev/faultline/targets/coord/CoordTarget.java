@@ -141,11 +141,6 @@ public final class CoordTarget implements PatternTarget {
             ONE_LOG,
             Defect.COMMIT_OLD_TERM),
         shown(
-            "Heartbeat",
-            "a leader answers reads only if a majority has answered its heartbeat",
-            LINEARIZABLE,
-            Defect.LEADER_LOCAL_READ),
-        shown(
             "Snapshotting",
             "a saved state stands for all entries before it, so none takes effect again",
             NO_DUPLICATE,
