@@ -10,10 +10,13 @@ import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Trials;
+import dev.faultline.json.JsonView;
 import dev.faultline.junit.SystemRun;
 import dev.faultline.spec.Fault;
 import dev.faultline.spec.Fault.Means;
+import dev.faultline.spec.FaultPlan;
 import dev.faultline.spec.RunSpec;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,9 +40,15 @@ class ClockMeansTest {
 
   @ParameterizedTest
   @MethodSource("timeBound")
-  void theTimePathShowsIt(String name) {
+  void theTimePathShowsIt(String name) throws Exception {
     RunSpec spec = Experiment.plan(simulated(name).clockMeans(Means.TIME_PATH).build());
     assertThat(Experiment.isShowing(spec)).isTrue();
+    // An offset arrives late there, so a fault that must coincide with it needs other times.
+    Path own = Sources.root().resolve("docs/plans/" + name.replace(':', '-') + "-time-path.json");
+    if (Files.exists(own)) {
+      FaultPlan plan = FaultPlan.fromJson(JsonView.parse(own.toString(), Files.readString(own)));
+      spec = Experiment.plan(simulated(name).plan(plan).build());
+    }
     assertShown(spec, Means.TIME_PATH, Trials.of(spec).run(spec).judgement());
   }
 
