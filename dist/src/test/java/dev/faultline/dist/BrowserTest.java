@@ -244,7 +244,7 @@ class BrowserTest {
       browser().findElement(By.id("words")).sendKeys("grants pause-nothing");
       await("document.querySelectorAll('#runs tbody tr').length === 0");
       browser().findElement(By.id("words")).clear();
-      browser().findElement(By.id("words")).sendKeys("grants invalid");
+      browser().findElement(By.id("words")).sendKeys("grants fenced-log invalid");
       await("document.querySelectorAll('#runs tbody tr').length === 2");
       browser().findElements(By.cssSelector("#runs input")).get(0).click();
       browser().findElements(By.cssSelector("#runs input")).get(1).click();

@@ -59,7 +59,7 @@ class ByzantineFaultTest {
         run(
             "pbft",
             byzantine("lie", "r2", 2),
-            "{'do':'pause','node':'r2','from':{'at':'1s'},'for':'4s'}");
+            "{'do':'kill','node':'r2','from':{'at':'1s'},'for':'4s'}");
     assertThat(judgement.status()).isEqualTo(Status.VOID);
     assertThat(judgement.reasons()).anyMatch(reason -> reason.contains("messages affected 0"));
   }
