@@ -45,9 +45,14 @@
     <module>targets/patterns/ledger</module>
     <module>targets/patterns/channel</module>
     <module>targets/patterns/stream</module>
+    <module>targets/systems/cassandra</module>
     <module>targets/systems/etcd</module>
+    <module>targets/systems/kafka</module>
+    <module>targets/systems/kubernetes</module>
     <module>targets/systems/memcached</module>
+    <module>targets/systems/nats</module>
     <module>targets/systems/postgres</module>
+    <module>targets/systems/pulsar</module>
     <module>targets/systems/redis</module>
     <module>targets/systems/zookeeper</module>
     <module>reports</module>

@@ -108,7 +108,22 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
+      <artifactId>faultline-target-cassandra</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
       <artifactId>faultline-target-etcd</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-target-kafka</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-target-kubernetes</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -118,7 +133,17 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
+      <artifactId>faultline-target-nats</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
       <artifactId>faultline-target-postgres</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-target-pulsar</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
