@@ -19,6 +19,8 @@ public abstract class SystemTarget implements Target {
   /** What any system of several processes has to bear. */
   protected static final List<String> FAULTS = List.of("partition", "link", "pause", "kill");
 
+  private static final String VERSION = "version";
+
   private final String id;
   private final String summary;
   private final List<String> patterns;
@@ -59,6 +61,21 @@ public abstract class SystemTarget implements Target {
   protected static Claim claim(
       String property, List<String> under, Map<String, List<String>> when, String source) {
     return new Claim(property, under, Long.MAX_VALUE, when, source);
+  }
+
+  /** The option that chooses the {@link #image}; its default is the version of the recipe. */
+  protected static Option version(String usual) {
+    return new Option(VERSION, usual, List.of(), "the version of the server");
+  }
+
+  /** The image of this system in the {@link #version} of a run. */
+  protected final String image(Setup setup) {
+    String version = setup.option(VERSION);
+    if (!version.matches("\\p{Alnum}[\\w.-]{0,63}")) {
+      throw new IllegalArgumentException(
+          "-o %s=%s: want a version such as 1.2.3".formatted(VERSION, version));
+    }
+    return "faultline/" + id + ":" + version;
   }
 
   /** The least that is held against any system. */
