@@ -6,6 +6,7 @@ import dev.faultline.harness.Environment.Request;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.LinkState;
 import dev.faultline.harness.nodes.FrameChannel;
+import dev.faultline.harness.plan.Catalog;
 import dev.faultline.proxy.ProxyLinks;
 import dev.faultline.proxy.WireProbe;
 import dev.faultline.spec.Link;
@@ -255,7 +256,18 @@ final class ContainerCluster implements Cluster {
     return Engine.ask(
         "probe " + link,
         within.multipliedBy(2).plus(Engine.BOUND),
-        () -> new WireProbe(now.layout().wires(), now.control()).probe(link, back, bytes, within));
+        () ->
+            new WireProbe(now.layout().wires(), now.control(), this::probeRequest)
+                .probe(link, back, bytes, within));
+  }
+
+  /** A user's own service is not in the catalog, and has no request of its own. */
+  private byte @Nullable [] probeRequest(int port, int bytes) {
+    return Catalog.targets().stream()
+        .filter(target -> target.id().equals(request.target()))
+        .findFirst()
+        .map(target -> target.probe(port, bytes))
+        .orElse(null);
   }
 
   @Override

@@ -185,6 +185,15 @@ public interface Target {
     return false;
   }
 
+  /**
+   * A request of about this size that the server at this port reads whole and answers, without any
+   * effect on its data. Link faults of containers are proven with it. Null, the default, means a
+   * request of HTTP.
+   */
+  default byte @Nullable [] probe(int port, int bytes) {
+    return null;
+  }
+
   /** Whether nodes of a role keep something on their disk: faults of disks hit only those. */
   default boolean stores(String role) {
     return true;

@@ -44,12 +44,23 @@ public final class WireProbe {
 
   private static final int SETTLED_MILLIS = 40;
 
-  private static final String POSTGRES_PORT = ":5432";
+  private static final int POSTGRES_PORT = 5432;
 
   private final List<Wire> wires;
   private final ToxiproxyControl control;
+  private final Requests requests;
+
+  /** The requests for servers that do not answer HTTP, as {@code Target.probe} makes them. */
+  public interface Requests {
+    byte @Nullable [] of(int port, int bytes);
+  }
 
   public WireProbe(List<Wire> wires, ToxiproxyControl control) {
+    this(wires, control, (port, bytes) -> null);
+  }
+
+  public WireProbe(List<Wire> wires, ToxiproxyControl control, Requests requests) {
+    this.requests = requests;
     this.wires = wires;
     this.control = control;
   }
@@ -188,9 +199,12 @@ public final class WireProbe {
     return counters == null ? new Counters(0, 0) : counters;
   }
 
-  private static Exchange exchange(Wire wire, int bytes, Duration within) {
-    byte[] request =
-        wire.upstream().endsWith(POSTGRES_PORT) ? startupPacket(bytes) : request(bytes);
+  private Exchange exchange(Wire wire, int bytes, Duration within) {
+    int port = Integer.parseInt(wire.upstream().substring(wire.upstream().lastIndexOf(':') + 1));
+    byte[] request = requests.of(port, bytes);
+    if (request == null) {
+      request = port == POSTGRES_PORT ? startupPacket(bytes) : request(bytes);
+    }
     long start = System.nanoTime();
     int sent = 0;
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
