@@ -54,7 +54,7 @@ class ClockMeansTest {
 
   @Test
   void thePreloadedLibraryReachesANodeOfTheKit(@TempDir Path dir) throws Exception {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     RunSpec spec =
         Experiment.plan(Request.builder("hlc:no-max-offset").clockMeans(Means.SHIM).build());
     assertShown(

@@ -90,7 +90,7 @@ class TransportTest {
 
   @Test
   void containersAreCarried() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     SystemRun.of(TransportTest.class, "register", "register")
         .with("transport", "channel")
         .plan(

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
@@ -109,6 +110,29 @@ public record SystemRun(
    * {@code faultline.root} if there is none. Where that is no file, the images have to be there.
    */
   public static void needsContainers() throws IOException, InterruptedException {
+    prepare(List.of());
+  }
+
+  /**
+   * As {@link #needsContainers}, but makes only the base images and these, such as {@code redis}.
+   */
+  public static void needsImages(String... images) throws IOException, InterruptedException {
+    prepare(Stream.concat(Stream.of("base"), Stream.of(images)).toList());
+  }
+
+  /**
+   * For the slow tests of a real system: skips them unless the system property {@code
+   * faultline.systems} is {@code all} or names the system, as in {@code kafka,etcd}. Otherwise as
+   * {@link #needsImages}.
+   */
+  public static void needs(String system) throws IOException, InterruptedException {
+    List<String> asked = List.of(System.getProperty("faultline.systems", "").split(",", -1));
+    Assumptions.assumeTrue(
+        asked.contains(system) || asked.contains("all"), "run with -Dfaultline.systems=" + system);
+    needsImages(system);
+  }
+
+  private static void prepare(List<String> images) throws IOException, InterruptedException {
     Environment.Health engine = Catalog.environment("containers").health().get(0);
     if (!engine.works()) {
       String why = engine.detail() + "; " + engine.remedy();
@@ -120,21 +144,18 @@ public record SystemRun(
     Path command =
         Path.of(System.getProperty("faultline.images", ROOT.resolve("scripts/images").toString()));
     if (Files.isExecutable(command)) {
-      make(command);
+      make(Stream.concat(Stream.of(command.toString()), images.stream()).toList());
     }
   }
 
-  private static void make(Path command) throws IOException, InterruptedException {
+  private static void make(List<String> command) throws IOException, InterruptedException {
     Path log = Files.createTempFile("faultline-images-", ".log");
     Process images =
-        new ProcessBuilder(command.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    boolean ended = images.waitFor(8, TimeUnit.MINUTES);
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    boolean ended = images.waitFor(20, TimeUnit.MINUTES);
     images.destroyForcibly();
     if (!ended || images.exitValue() != 0) {
-      Assertions.fail(command + ": " + Files.readString(log));
+      Assertions.fail(String.join(" ", command) + ": " + Files.readString(log));
     }
     Files.delete(log);
   }

@@ -131,7 +131,7 @@ final class ChannelTargetTest {
 
   @Test
   void containersKeepTheSamePromises() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     SystemRun.of(ChannelTargetTest.class, "channel", "batch").plan(RESETS).holds("resets");
   }
 }

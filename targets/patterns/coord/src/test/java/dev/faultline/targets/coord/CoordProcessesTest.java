@@ -25,7 +25,7 @@ final class CoordProcessesTest {
 
   @Test
   void itHoldsInContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     SystemRun.of(CoordProcessesTest.class, "coord", "register").plan(PLAN).lasting(9).holds("kill");
   }
 }

@@ -111,7 +111,7 @@ final class ValetKeysTest {
 
   @Test
   void itHoldsInContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     holdsIn("containers");
   }
 

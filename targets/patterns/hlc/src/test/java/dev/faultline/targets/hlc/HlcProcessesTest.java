@@ -12,7 +12,7 @@ final class HlcProcessesTest {
 
   @Test
   void itHoldsInContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     String plan =
         """
         {"faults": [

@@ -136,7 +136,7 @@ final class LedgerTest {
 
   @Test
   void containersKeepTheSamePromises() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     SystemRun.of(LedgerTest.class, "ledger", "events").plan(RESTARTS).holds("restarts");
   }
 }

@@ -98,7 +98,7 @@ final class SagaTest {
 
   @Test
   void containersKeepTheSamePromises() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     SystemRun.of(SagaTest.class, "saga", "saga").plan(RESTART).holds("restart");
   }
 }

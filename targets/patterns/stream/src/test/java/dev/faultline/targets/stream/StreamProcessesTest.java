@@ -24,7 +24,7 @@ final class StreamProcessesTest {
 
   @Test
   void itHoldsInContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     SystemRun.of(StreamProcessesTest.class, "stream", "append-log")
         .plan(PLAN)
         .lasting(9)

@@ -16,7 +16,7 @@ final class TwopcProcessesTest {
 
   @Test
   void itHoldsInContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needsImages();
     String plan =
         """
         {"faults": [

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class MemcachedTest {
   @BeforeAll
   static void needsContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needs("memcached");
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RedisTest {
   @BeforeAll
   static void needsContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needs("redis");
   }
 
   private static SystemRun run(String workload) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ZooKeeperTest {
   @BeforeAll
   static void needsContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needs("zookeeper");
   }
 
   private static SystemRun run(String workload) {
