@@ -42,7 +42,7 @@ public final class ServiceFile {
   private static final int LAST_PORT = 65_535;
 
   /** How nodes come to run; one of them is given. */
-  private static final List<String> LAUNCHES = List.of("command", "image", "endpoint");
+  private static final List<String> LAUNCHES = List.of("command", "image", "compose", "endpoint");
 
   private final Path file;
   private final String text;
@@ -184,6 +184,7 @@ public final class ServiceFile {
           case "command" ->
               Service.command(inDirectory(CommandWords.of(described)).toArray(String[]::new));
           case "image" -> image(described, members.get("port"), members.get("arguments"));
+          case "compose" -> compose(described, members);
           default -> endpoint(described);
         };
     YamlView environment = members.get("environment");
@@ -225,6 +226,20 @@ public final class ServiceFile {
     int number = port.number(1, LAST_PORT);
     try {
       return Service.image(described.text(), number, words.toArray(String[]::new));
+    } catch (IllegalArgumentException e) {
+      throw described.error(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Service compose(YamlView described, Map<String, YamlView> members) {
+    for (String name : List.of("nodes", "environment")) {
+      YamlView odd = members.get(name);
+      if (odd != null) {
+        throw odd.error("the Compose file says that; leave it out");
+      }
+    }
+    try {
+      return Service.compose(directory().resolve(described.text()));
     } catch (IllegalArgumentException e) {
       throw described.error(String.valueOf(e.getMessage()));
     }

@@ -50,6 +50,12 @@ class ServiceFileTest {
         .isEqualTo("store");
   }
 
+  @Test
+  void aComposeFileIsFoundBesideTheDescription() throws IOException {
+    Files.writeString(dir.resolve("c.yaml"), "services: {a: {image: acme/kv, ports: [80]}}");
+    assertThat(read("compose: c.yaml" + REGISTERS).name()).isEqualTo("kv");
+  }
+
   static Stream<Arguments> mistakes() {
     return Stream.of(
         Arguments.of("", "kv.yaml: it is empty"),
@@ -62,6 +68,8 @@ class ServiceFileTest {
         Arguments.of("command: x\nendpoint: a:1" + REGISTERS, "there is 'command' already"),
         Arguments.of("image: a/b" + REGISTERS, "such as 'port: 8080'"),
         Arguments.of("command: x\nport: 80" + REGISTERS, ":2: 'port': it belongs to an image"),
+        Arguments.of("compose: none.yaml" + REGISTERS, "there is no readable file"),
+        Arguments.of("compose: c.yaml\nnodes: 3" + REGISTERS, ":2: 'nodes': the Compose file says"),
         Arguments.of("endpoint: localhost" + REGISTERS, "want HOST:PORT"),
         Arguments.of("command: x\nnodes: many" + REGISTERS, ":2: 'nodes': want a whole number"),
         Arguments.of(
