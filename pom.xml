@@ -86,6 +86,7 @@
     <jetcd.version>0.8.7</jetcd.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <jna.version>5.18.1</jna.version>
+    <jnats.version>2.26.2</jnats.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <logback.version>1.6.6</logback.version>
@@ -164,6 +165,18 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nats</groupId>
+        <artifactId>jnats</artifactId>
+        <version>${jnats.version}</version>
+        <exclusions>
+          <!-- Only for authentication by NKeys. -->
+          <exclusion>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>
