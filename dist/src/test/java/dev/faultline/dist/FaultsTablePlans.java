@@ -19,13 +19,13 @@ final class FaultsTablePlans {
   static final String KIT =
       """
       link.latency     | {"do":"link","source":"n1","target":"n2","latency":"200ms","from":{"at":"1s"},"for":"3s"}
-      link.jitter      | {"do":"link","source":"n2","target":"n3","latency":"100ms","jitter":"80ms","from":{"at":"1s"},"for":"3s"}
+      link.jitter      | {"do":"link","source":"n2","target":"n3","latency":"200ms","jitter":"80ms","from":{"at":"1s"},"for":"3s"}
       link.bandwidth   | {"do":"link","source":"n3","target":"n1","bandwidth":2,"from":{"at":"1s"},"for":"3s"}
       link.loss        | {"do":"link","source":"n2","target":"n1","loss":20,"from":{"at":"1s"},"for":"3s"}
       link.duplicate   | {"do":"link","source":"n3","target":"n2","duplicate":30,"from":{"at":"1s"},"for":"3s"}
       link.reorder     | {"do":"link","source":"n1","target":"n3","reorder":"60ms","from":{"at":"1s"},"for":"3s"}
       link.latency     | {"do":"link","source":"c1","target":"n2","latency":"200ms","from":{"at":"1s"},"for":"3s"}
-      link.jitter      | {"do":"link","source":"c2","target":"n3","latency":"100ms","jitter":"80ms","from":{"at":"1s"},"for":"3s"}
+      link.jitter      | {"do":"link","source":"c2","target":"n3","latency":"200ms","jitter":"80ms","from":{"at":"1s"},"for":"3s"}
       link.bandwidth   | {"do":"link","source":"c3","target":"n1","bandwidth":2,"from":{"at":"1s"},"for":"3s"}
       link.loss        | {"do":"link","source":"c1","target":"n1","loss":20,"from":{"at":"1s"},"for":"3s"}
       link.duplicate   | {"do":"link","source":"n2","target":"c2","duplicate":50,"from":{"at":"1s"},"for":"3s"}

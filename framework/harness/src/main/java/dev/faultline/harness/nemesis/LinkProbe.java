@@ -291,13 +291,14 @@ final class LinkProbe {
                 millis(shortest),
                 millis(longest),
                 bothWays ? ", there and back, less the way back's mean" : "");
-    // Where the way back changes too, the mean tells that this way is late at all.
+    // Probes differ on a busy machine too, so one must be near the latency. Where the way back
+    // changes as well, their mean must.
     double mean = all.stream().mapToLong(Long::longValue).average().orElse(0);
     double least = effect.latency().toNanos() - effect.jitter().toNanos() * 0.5;
     boolean shown =
         all.size() >= SAMPLES
             && longest - shortest >= effect.jitter().toNanos() / 3
-            && (!bothWays || mean >= least);
+            && (bothWays ? mean : longest) >= least;
     return new Seen(link, shown ? Sign.PROOF : Sign.AGAINST, text, true);
   }
 
