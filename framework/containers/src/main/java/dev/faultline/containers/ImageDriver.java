@@ -78,7 +78,9 @@ final class ImageDriver implements MemberDriver {
       up.get(within.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new IOException(
-          "no line with '%s' in its log within %d s".formatted(ready, within.toSeconds()), e);
+          "no line with '%s' in its log within %d s; if it only starts slowly, raise -o timeout-scale"
+              .formatted(ready, within.toSeconds()),
+          e);
     } catch (ExecutionException e) {
       throw new IOException(String.valueOf(e.getCause()), e);
     } catch (InterruptedException e) {
@@ -97,7 +99,7 @@ final class ImageDriver implements MemberDriver {
       } catch (IOException notYet) {
         if (System.nanoTime() - end >= 0) {
           throw new IOException(
-              "nothing takes connections at its port %d within %d s; it has to listen on 0.0.0.0, not on 127.0.0.1 alone"
+              "nothing takes connections at its port %d within %d s; it has to listen on 0.0.0.0, not on 127.0.0.1 alone; if it only starts slowly, raise -o timeout-scale"
                   .formatted(at.getPort(), within.toSeconds()),
               notYet);
         }

@@ -75,7 +75,7 @@ final class Choices {
     target.options().forEach(o -> known.put(o.name(), o));
     Map<String, String> options = new TreeMap<>();
     known.forEach((name, option) -> options.put(name, option.defaultValue()));
-    // Runs record the transport only where one was asked for.
+    // Runs record the transport and the scale of timeouts only where they were asked for.
     Transports.withOptionsOf(target).forEach(o -> known.putIfAbsent(o.name(), o));
     asked.forEach((name, value) -> {
       Target.Option option = known.get(name);

@@ -42,7 +42,7 @@ public record Finish(Set<String> core, Liveness promise, Generator workload) {
     return promise == null || virtual
         ? promise
         : new Liveness(
-            promise.bound().multipliedBy(BUSY),
+            Timeouts.scaled(promise.bound(), setup).multipliedBy(BUSY),
             promise.functions(),
             promise.everyNode(),
             promise.suffices());

@@ -88,7 +88,8 @@ public final class Planner {
     }
     Setup setup = setup(variant, environment, options, request, time, seed);
     Deployment deployment = deployment(target, setup);
-    Workload.Plan plan = new Workload.Plan(setup, deployment.members(), target.timing(setup));
+    Workload.Plan plan =
+        new Workload.Plan(setup, deployment.members(), Timeouts.timing(target, setup));
     List<Claim> claims = claims(target);
     Set<String> capabilities = environment.capabilities(deployment);
     FaultPlan asked = request.plan();
@@ -227,7 +228,8 @@ public final class Planner {
             spec.time(),
             spec.seed());
     Deployment deployment = ClockMeans.given(deployment(target, setup), spec.plan());
-    Workload.Plan plan = new Workload.Plan(setup, deployment.members(), target.timing(setup));
+    Workload.Plan plan =
+        new Workload.Plan(setup, deployment.members(), Timeouts.timing(target, setup));
     new PlanCheck(
             "run.json",
             environment.id(),
@@ -248,7 +250,7 @@ public final class Planner {
 
   private static Deployment deployment(Target target, Setup setup) {
     try {
-      return Transports.deployment(target, setup);
+      return Timeouts.scaled(Transports.deployment(target, setup), setup);
     } catch (IllegalArgumentException e) {
       throw new EnvironmentException(target.id() + ": " + e.getMessage(), e);
     }
@@ -278,7 +280,7 @@ public final class Planner {
             target.signs(workload.clientInterface().id()),
             plan.timing().detection().multipliedBy(2).plusSeconds(1),
             spared,
-            promise == null ? null : promise.bound());
+            promise == null ? null : Timeouts.scaled(promise.bound(), plan.setup()));
   }
 
   private static List<CheckerSpec> checkers(

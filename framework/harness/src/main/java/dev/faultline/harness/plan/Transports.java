@@ -16,13 +16,17 @@ public final class Transports {
 
   private Transports() {}
 
-  /** The options that a target declares, and this one if it applies. */
+  /** The options that a target declares, and this one and {@link Timeouts} where they apply. */
   public static List<Target.Option> withOptionsOf(Target target) {
     List<Target.Option> all = new ArrayList<>(target.options());
     if (appliesTo(target)) {
       List<String> ids = new ArrayList<>(List.of(DIRECT));
       Catalog.transports().forEach(transport -> ids.add(transport.id()));
       all.add(new Target.Option(OPTION, DIRECT, ids, "what carries messages between nodes"));
+    }
+    if (Timeouts.appliesTo(target)
+        && all.stream().noneMatch(o -> o.name().equals(Timeouts.OPTION))) {
+      all.add(Timeouts.option(1));
     }
     return all;
   }

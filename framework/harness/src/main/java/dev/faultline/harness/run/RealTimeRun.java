@@ -11,6 +11,7 @@ import dev.faultline.harness.VirtualTime;
 import dev.faultline.harness.WholeFile;
 import dev.faultline.harness.plan.DefectPlans;
 import dev.faultline.harness.plan.Planner;
+import dev.faultline.harness.plan.Timeouts;
 import dev.faultline.harness.reaper.ProcessReaper;
 import dev.faultline.history.HistoryWriter;
 import dev.faultline.json.Json;
@@ -216,8 +217,8 @@ final class RealTimeRun {
       new Readiness(resolved.target().readiness(offered, setup), conductor.clients())
           .await(
               asker -> Ports.open(client, cluster, asker, setup, (name, facts) -> {}),
-              SERVES,
-              OTHERS_SERVE);
+              Timeouts.scaled(SERVES, setup),
+              Timeouts.scaled(OTHERS_SERVE, setup));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new EnvironmentException("interrupted before the run began; see " + dir, e);
