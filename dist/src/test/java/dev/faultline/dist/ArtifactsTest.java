@@ -9,6 +9,7 @@ import dev.faultline.harness.plan.Catalog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPath;
 import javax.xml.xpath.XPathConstants;
@@ -35,12 +36,18 @@ class ArtifactsTest {
   }
 
   @Test
-  void theArtifactForTestsHasAllThatTheCommandHas() throws Exception {
+  void theArtifactForTestsHasAllButTheLargeClientLibraries() throws Exception {
     List<String> command = texts("dist", USED + "[groupId = 'dev.faultline']/artifactId");
     command.remove("faultline-cli");
+    List<String> separate =
+        Stream.of("cassandra", "kafka", "kubernetes", "nats", "pulsar")
+            .map("faultline-target-"::concat)
+            .toList();
+    command.removeAll(separate);
     assertThat(command).hasSizeGreaterThan(10);
     assertThat(texts("dist/test", USED + "/artifactId"))
         .containsAll(command)
+        .doesNotContainAnyElementsOf(separate)
         .contains("faultline-junit");
   }
 

@@ -7,7 +7,7 @@ import java.util.Set;
  * {@code dev.faultline:faultline-local}.
  */
 public final class Artifacts {
-  /** Has all targets, environments, workloads and reports. */
+  /** Has all environments, workloads and reports, and the {@link #TARGETS}. */
   private static final String ALL = "dev.faultline:faultline-test";
 
   private static final Set<String> ENVIRONMENTS = Set.of("containers", "local", "sim");
@@ -32,6 +32,12 @@ public final class Artifacts {
           "twopc",
           "zookeeper");
 
+  /** Their client libraries are large, and could conflict with those of a project. */
+  private static final Set<String> SEPARATE =
+      Set.of("cassandra", "kafka", "kubernetes", "nats", "pulsar");
+
+  private static final Set<String> WITH_POSTGRES = Set.of("cockroachdb", "yugabytedb");
+
   private Artifacts() {}
 
   /** What to add for an environment that is not there; empty if no artifact has it. */
@@ -41,7 +47,12 @@ public final class Artifacts {
 
   /** What to add for a target that is not there; empty if no artifact has it. */
   public static String ofTarget(String id) {
-    return TARGETS.contains(id) ? add("faultline-target-" + id) : "";
+    if (SEPARATE.contains(id)) {
+      return "add the dependency dev.faultline:faultline-target-%s, which brings its client library"
+          .formatted(id);
+    }
+    String module = WITH_POSTGRES.contains(id) ? "postgres" : id;
+    return TARGETS.contains(module) ? add("faultline-target-" + module) : "";
   }
 
   /** What to add if none of the standard workloads is there; else empty. */
