@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Nodes in containers, every link between them through the real Toxiproxy. */
 public final class ContainersEnvironment implements Environment {
-  private static final String IMAGES = "scripts/images";
-
   @Override
   public String id() {
     return "containers";
@@ -85,10 +83,11 @@ public final class ContainersEnvironment implements Environment {
 
   private static Health image(String name) {
     String part = "image " + name;
+    String command = SystemImages.command(name);
     try {
       return EngineProbe.hasImage(name)
           ? new Health(part, true, name, "")
-          : new Health(part, false, "there is no image " + name + ": run " + IMAGES, IMAGES);
+          : new Health(part, false, "there is no image " + name + ": run " + command, command);
     } catch (IOException e) {
       return new Health(part, false, part + ": " + IoErrors.reason(e), "");
     }
@@ -115,8 +114,7 @@ public final class ContainersEnvironment implements Environment {
     if (offers != null) {
       offers.actions().forEach(action -> kinds.add("admin." + action));
     }
-    if (LoopDisk.unavailable() == null
-        && deployment.nodes().stream().allMatch(ContainersEnvironment::namesData)) {
+    if (LoopDisk.unavailable() == null && namesData(deployment)) {
       kinds.addAll(LoopDisks.KINDS);
     }
     return kinds;
@@ -179,6 +177,13 @@ public final class ContainersEnvironment implements Environment {
         node.id() + " is not an image, so it cannot run in containers; use --env local");
   }
 
+  /** Of a user's own containers, some may have no state, such as a service before its database. */
+  private static boolean namesData(Deployment deployment) {
+    return deployment.nodes().stream().anyMatch(ContainersEnvironment::namesData)
+        && deployment.nodes().stream()
+            .allMatch(n -> namesData(n) || (n.launch() instanceof Image image && image.foreign()));
+  }
+
   private static boolean namesData(Deployment.NodeSpec node) {
     return node.launch() instanceof Image image && !image.data().isEmpty();
   }
@@ -208,6 +213,9 @@ public final class ContainersEnvironment implements Environment {
       needed.add(RunResources.NODE_IMAGE);
     }
     for (String name : needed) {
+      if (!image(name).works()) {
+        SystemImages.build(name, request.reaper());
+      }
       Health image = image(name);
       if (!image.works()) {
         throw new EnvironmentException("containers: " + image.detail());

@@ -79,6 +79,19 @@ final class LoopDisk implements AutoCloseable {
     }
   }
 
+  /** Gives it the files, the owner and the permissions of the directory in an archive, synced. */
+  void unpack(Path archive) throws IOException {
+    run(
+        "tar",
+        "--extract",
+        "--numeric-owner",
+        "--file",
+        archive.toString(),
+        "--directory",
+        mounted.toString());
+    run("sync", "-f", mounted.toString());
+  }
+
   private static void mount(Path image, Path mounted) throws IOException {
     run("mount", "-o", "loop", image.toString(), mounted.toString());
   }

@@ -75,6 +75,12 @@ final class LoopDisks implements AutoCloseable {
       LoopLeftovers.mark(directory, runId);
       LoopDisk disk = LoopDisk.make(own);
       disks.put(node, new Held(disk, image.data() + "/.faultline-writer"));
+      if (image.foreign() && !image.data().equals(Image.DATA)) {
+        Path archive = own.resolve("data.tar");
+        if (UserImages.export(image, archive, runId)) {
+          disk.unpack(archive);
+        }
+      }
       box.sharing(Map.of(disk.mounted(), image.data()));
     } catch (IOException e) {
       throw new EnvironmentException("containers: " + directory + ": " + IoErrors.reason(e), e);
@@ -259,8 +265,8 @@ final class LoopDisks implements AutoCloseable {
     return member.execute(
         "sh",
         "-c",
-        "s=$(date +%s%N); head -c 65536 /dev/zero > F && sync F; r=$?; e=$(date +%s%N); rm -f F; echo $((e - s)); exit $r"
-            .replace("F", held.file));
+        "s=$(date +%s%N); head -c 65536 /dev/zero > \"$0\" && sync \"$0\"; r=$?; e=$(date +%s%N); rm -f \"$0\"; echo $((e - s)); exit $r",
+        held.file);
   }
 
   private Held held(String node) {

@@ -1,6 +1,8 @@
 package dev.faultline.containers;
 
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.PullResponseItem;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Deployment.Image;
@@ -8,6 +10,9 @@ import dev.faultline.harness.Deployment.NodeSpec;
 import dev.faultline.harness.Environment.Request;
 import dev.faultline.harness.EnvironmentException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.testcontainers.utility.DockerImageName;
@@ -50,6 +55,32 @@ final class UserImages {
     }
     if (!ended || !said.error.isEmpty()) {
       throw missing(image, ended ? said.error : "not fetched within " + MINUTES + " minutes");
+    }
+  }
+
+  /**
+   * Writes what an image has in its directory of data as a tar archive. A disk begins with it, as a
+   * new volume does.
+   *
+   * @return false if the image has no such directory
+   */
+  static boolean export(Image image, Path archive, String runId) throws IOException {
+    DockerClient client = Engine.connect().client();
+    // It is never started, but an image without a command cannot be created.
+    String id =
+        client
+            .createContainerCmd(image.image())
+            .withCmd("true")
+            .withLabels(Labels.of(runId))
+            .exec()
+            .getId();
+    try (InputStream files = client.copyArchiveFromContainerCmd(id, image.data() + "/.").exec()) {
+      Files.copy(files, archive);
+      return true;
+    } catch (NotFoundException e) {
+      return false;
+    } finally {
+      client.removeContainerCmd(id).withRemoveVolumes(true).exec();
     }
   }
 

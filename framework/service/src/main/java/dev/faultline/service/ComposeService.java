@@ -80,7 +80,7 @@ record ComposeService(Path file, String name, Map<String, Object> settings) {
   }
 
   /**
-   * Its container.
+   * Its container. Faults of disks hit its first volume.
    *
    * @param client whether clients use it, at the first port that it publishes
    */
@@ -99,7 +99,8 @@ record ComposeService(Path file, String name, Map<String, Object> settings) {
             environment(),
             ports.isEmpty() ? 0 : ports.iterator().next(),
             List.copyOf(ports))
-        .with(new Extras(words("entrypoint"), mounts, volumes, after()));
+        .with(new Extras(words("entrypoint"), mounts, volumes, after()))
+        .storing(volumes.isEmpty() ? "" : volumes.getFirst());
   }
 
   private int port(Object value) {

@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  *
  * @param port where clients connect, inside the container
  * @param arguments what {@code docker run IMAGE} is given; without any, the image has its own
+ * @param data the directory of its state; empty if the image is not known to have one
  */
-record ImageNodes(String image, int port, List<String> arguments, Map<String, String> variables)
+record ImageNodes(
+    String image, int port, List<String> arguments, Map<String, String> variables, String data)
     implements Nodes {
   private static final Pattern PEERS = Pattern.compile("\\{(n\\d+|peers|named-peers|peer-port)}");
   private static final Pattern NODE = Pattern.compile("\\{n\\d+}");
@@ -33,7 +35,11 @@ record ImageNodes(String image, int port, List<String> arguments, Map<String, St
   public Nodes with(String variable, String value) {
     Map<String, String> more = new TreeMap<>(variables);
     more.put(variable, value);
-    return new ImageNodes(image, port, arguments, more);
+    return new ImageNodes(image, port, arguments, more, data);
+  }
+
+  ImageNodes storing(String directory) {
+    return new ImageNodes(image, port, arguments, variables, directory);
   }
 
   @Override
@@ -42,6 +48,7 @@ record ImageNodes(String image, int port, List<String> arguments, Map<String, St
     int peerPort = !ownPeerPort ? port : port < 65_535 ? port + 1 : port - 1;
     List<Integer> peerPorts =
         texts().anyMatch(text -> PEERS.matcher(text).find()) ? List.of(peerPort) : List.of();
+    String directory = data.isEmpty() ? Image.DATA : data;
     List<String> names = Nodes.names(count);
     List<NodeSpec> nodes = new ArrayList<>();
     for (String name : names) {
@@ -52,13 +59,13 @@ record ImageNodes(String image, int port, List<String> arguments, Map<String, St
               .with("host", "0.0.0.0")
               .with("port", Integer.toString(port))
               .with("peer-port", Integer.toString(peerPort))
-              .with("data", Image.DATA);
+              .with("data", directory);
       Map<String, String> filled = new TreeMap<>();
       variables.forEach((variable, value) -> filled.put(variable, filled(words, value)));
       List<String> command = arguments.stream().map(text -> filled(words, text)).toList();
       Image launch = Image.foreign(image, command, filled, port, peerPorts);
-      boolean stores = texts().anyMatch(text -> text.contains("{data}"));
-      nodes.add(new NodeSpec(name, "node", stores ? launch.storing(Image.DATA) : launch));
+      boolean stores = !data.isEmpty() || texts().anyMatch(text -> text.contains("{data}"));
+      nodes.add(new NodeSpec(name, "node", stores ? launch.storing(directory) : launch));
     }
     return nodes;
   }

@@ -1,6 +1,7 @@
 package dev.faultline.service;
 
 import dev.faultline.harness.Deployment;
+import dev.faultline.harness.plan.Timeouts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +15,14 @@ public final class Service {
 
   private final String name;
   private final Nodes nodes;
+  private final int timeoutScale;
 
   private Service(String name, Nodes nodes) {
+    this(name, nodes, 1);
+  }
+
+  private Service(String name, Nodes nodes, int timeoutScale) {
+    this.timeoutScale = timeoutScale;
     this.name = name;
     this.nodes = nodes;
   }
@@ -79,7 +86,7 @@ public final class Service {
           "Service.image: '" + image + "' is no name of an image; want one such as acme/kv:1.2");
     }
     check("Service.image", port);
-    return new Service(image(image), new ImageNodes(image, port, List.of(arguments), Map.of()));
+    return new Service(image(image), new ImageNodes(image, port, List.of(arguments), Map.of(), ""));
   }
 
   /**
@@ -125,15 +132,48 @@ public final class Service {
   /** Sets a variable of the program's environment, in which the same words are replaced. */
   public Service environment(String variable, String value) {
     try {
-      return new Service(name, nodes.with(variable, value));
+      return new Service(name, nodes.with(variable, value), timeoutScale);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("Service.environment: " + name + ": " + e.getMessage(), e);
     }
   }
 
+  /**
+   * Says where an {@link #image} keeps its state, such as {@code /var/lib/mysql}, so that it can
+   * lose what it has not synced and its disk can fail.
+   */
+  public Service storing(String directory) {
+    if (!(nodes instanceof ImageNodes images)) {
+      throw new IllegalArgumentException(
+          "only an image names its directory of data; in a command write {data}, and in a Compose file give the service a volume");
+    }
+    if (!directory.matches("(/[^/:]+)+/?")) {
+      throw new IllegalArgumentException(
+          "'%s' is no directory of data; want an absolute path such as /var/lib/kv"
+              .formatted(directory));
+    }
+    return new Service(name, images.storing(directory), timeoutScale);
+  }
+
+  /**
+   * For a slow service: multiplies the time that it has to start, to answer and to recover, and the
+   * length of faults.
+   */
+  public Service timeoutScale(int scale) {
+    if (scale < 1 || scale > Timeouts.MAX_SCALE) {
+      throw new IllegalArgumentException(
+          "Service.timeoutScale: %d; want 1 to %d".formatted(scale, Timeouts.MAX_SCALE));
+    }
+    return new Service(name, nodes, scale);
+  }
+
+  int timeoutScale() {
+    return timeoutScale;
+  }
+
   /** Names the service in reports and directories; by default it is the name of the program. */
   public Service named(String other) {
-    return new Service(other, nodes);
+    return new Service(other, nodes, timeoutScale);
   }
 
   /** Letters, digits, dots and dashes, since directories bear it. */

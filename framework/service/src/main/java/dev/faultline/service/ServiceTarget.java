@@ -6,10 +6,12 @@ import dev.faultline.harness.Client;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Setup;
 import dev.faultline.harness.Target;
+import dev.faultline.harness.plan.Timeouts;
 import dev.faultline.spec.Claim;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,10 +55,13 @@ record ServiceTarget(
 
   @Override
   public List<Option> options() {
-    return objects.options().entrySet().stream()
-        .map(o ->
-            new Option(o.getKey(), o.getValue(), List.of(o.getValue()), "fixed by its clients"))
-        .toList();
+    Stream<Option> fixed =
+        objects.options().entrySet().stream()
+            .map(o ->
+                new Option(
+                    o.getKey(), o.getValue(), List.of(o.getValue()), "fixed by its clients"));
+    int scale = service.timeoutScale();
+    return (scale == 1 ? fixed : Stream.concat(fixed, Stream.of(Timeouts.option(scale)))).toList();
   }
 
   @Override
@@ -117,7 +122,7 @@ record ServiceTarget(
   public Timing timing(Setup setup) {
     // A container takes a second to start.
     long unit = setup.environment().equals("containers") ? 1_000 : 500;
-    return new Timing(Duration.ofMillis(unit), Duration.ofSeconds(15));
+    return new Timing(Timeouts.scaled(Duration.ofMillis(unit), setup), Duration.ofSeconds(15));
   }
 
   @Override

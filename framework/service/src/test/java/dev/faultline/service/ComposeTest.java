@@ -2,6 +2,7 @@ package dev.faultline.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.faultline.harness.Deployment.Extras;
 import dev.faultline.harness.Deployment.Image;
@@ -39,8 +40,8 @@ final class ComposeTest {
           depends_on: [store]
         store:
           <<: *kv
-          command: [dev.faultline.service.KvServer, "8080", "/var/tmp", "KIND"]
-          volumes: ["data:/var/tmp"]
+          command: [dev.faultline.service.KvServer, "8080", "/srv/kv/state", "KIND"]
+          volumes: ["data:/srv/kv"]
       volumes:
         data:
       """;
@@ -74,6 +75,22 @@ final class ComposeTest {
         .time("20s")
         // With this seed the store dies twice.
         .seed(2)
+        .directory(dir)
+        .run()
+        .assertBreaks("linearizable");
+  }
+
+  /** Only the store has a disk, and it needs the directory that its image has there. */
+  @Test
+  void aStoreThatDoesNotSyncIsFoundByAPowerLoss() throws Exception {
+    assumeTrue("root".equals(System.getProperty("user.name")), "a disk needs root");
+    KvImage.build(dir.resolve("image"));
+    String text =
+        TWO_TIERS.replace("KIND", "correct").replace("restart: always", "environment: [NO_SYNC=1]");
+    Faultline.service(Service.compose(file(text)))
+        .registers(KvClient::new)
+        .faults("kill.lose-unsynced")
+        .time("16s")
         .directory(dir)
         .run()
         .assertBreaks("linearizable");

@@ -40,6 +40,7 @@ final class KvImage {
         """
         FROM faultline/node
         COPY classes /app
+        RUN mkdir -p /srv/kv/state && chown -R nobody /srv/kv && chmod 700 /srv/kv
         USER nobody
         ENV HOST=0.0.0.0
         EXPOSE 8080

@@ -70,7 +70,7 @@ final class KvServer {
           "\n" + key + " " + value + " .\n",
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND,
-          StandardOpenOption.DSYNC);
+          System.getenv("NO_SYNC") == null ? StandardOpenOption.DSYNC : StandardOpenOption.WRITE);
     }
     values.put(key, value);
   }

@@ -35,6 +35,7 @@ final class ClientFaultMix {
 
   private final List<String> kinds;
   private final List<String> nodes;
+  private final List<String> storing;
   private final List<ClientSpec> clients;
   private final Set<Link> peers;
   private final boolean probed;
@@ -70,6 +71,11 @@ final class ClientFaultMix {
                   default -> false;
                 });
     this.nodes = deployment.nodes().stream().map(Deployment.NodeSpec::id).toList();
+    this.storing =
+        deployment.nodes().stream()
+            .filter(n -> !OwnDisks.lacksDisk(n))
+            .map(Deployment.NodeSpec::id)
+            .toList();
     this.unit = unit.toNanos();
     this.seed = seed;
   }
@@ -97,6 +103,10 @@ final class ClientFaultMix {
   /** One that clients use; where some are used by other nodes alone, all in turn. */
   private String node(String kind, RandomGenerator random) {
     boolean internal = nodes.size() > clients.stream().map(ClientSpec::node).distinct().count();
+    boolean ofDisk = kind.startsWith("disk.") || kind.startsWith("kill.");
+    if (ofDisk && !storing.isEmpty() && (internal || storing.size() < nodes.size())) {
+      return storing.get(random.nextInt(storing.size()));
+    }
     if (!internal || !PROCESSES.contains(kind)) {
       return clients.get(random.nextInt(clients.size())).node();
     }

@@ -23,7 +23,12 @@ final class OwnDisks {
                 .toList());
   }
 
-  private static boolean troubles(Fault fault) {
+  /** Whether a node is a container without a directory of data. */
+  static boolean lacksDisk(NodeSpec node) {
+    return node.launch() instanceof Image image && image.data().isEmpty();
+  }
+
+  static boolean troubles(Fault fault) {
     return fault instanceof Fault.Disk
         || (fault instanceof Fault.Kill kill && kill.disk() != Unsynced.KEEP_PREFIX);
   }

@@ -165,6 +165,11 @@ final class PlanCheck {
   private @Nullable String unknown(String name, Fault fault) {
     Set<String> known = new LinkedHashSet<>(deployment.members().keySet());
     known.addAll(clients);
+    for (Deployment.NodeSpec node : deployment.nodes()) {
+      if (node.id().equals(name) && OwnDisks.troubles(fault) && OwnDisks.lacksDisk(node)) {
+        return name + " has no directory of data; give it a volume, or name a node that has one";
+      }
+    }
     if (name.equals("*")) {
       return null;
     }

@@ -3,6 +3,7 @@ package dev.faultline.service.file;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.IoErrors;
 import dev.faultline.harness.plan.Catalog;
+import dev.faultline.harness.plan.Timeouts;
 import dev.faultline.json.JsonView;
 import dev.faultline.service.Connector;
 import dev.faultline.service.Faultline;
@@ -61,7 +62,8 @@ public final class ServiceFile {
     List<String> offers = Offer.ALL.stream().map(Offer::name).toList();
     List<String> known = new ArrayList<>(LAUNCHES);
     known.addAll(offers);
-    known.addAll(List.of("port", "arguments", "nodes", "environment", "name"));
+    known.addAll(
+        List.of("port", "arguments", "nodes", "data", "environment", "timeout-scale", "name"));
     Map<String, YamlView> members = root.members(known);
     String launch = one(root, members, LAUNCHES, "how it is started");
     String offered = one(root, members, offers, "what it offers");
@@ -195,6 +197,18 @@ public final class ServiceFile {
       for (Map.Entry<String, YamlView> variable : environment.anyMembers().entrySet()) {
         made = made.environment(variable.getKey(), variable.getValue().textOrEmpty());
       }
+    }
+    YamlView data = members.get("data");
+    if (data != null) {
+      try {
+        made = made.storing(data.text());
+      } catch (IllegalArgumentException e) {
+        throw data.error(String.valueOf(e.getMessage()));
+      }
+    }
+    YamlView scale = members.get("timeout-scale");
+    if (scale != null) {
+      made = made.timeoutScale(scale.number(1, Timeouts.MAX_SCALE));
     }
     YamlView name = members.get("name");
     return made.named(name == null ? stem() : name.text());

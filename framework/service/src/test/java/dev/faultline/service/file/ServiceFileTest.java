@@ -3,10 +3,17 @@ package dev.faultline.service.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.Deployment.Image;
 import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.plan.Catalog;
+import dev.faultline.harness.plan.Planner;
+import dev.faultline.harness.plan.Request;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +63,33 @@ class ServiceFileTest {
     assertThat(read("compose: c.yaml" + REGISTERS).name()).isEqualTo("kv");
   }
 
+  @Test
+  void anImageKeepsItsStateWhereTheFileSays() throws IOException {
+    try (var service = read("image: a/b\nport: 80\ndata: /srv/kv" + REGISTERS).register("kv")) {
+      Setup setup = new Setup("correct", "containers", Map.of(), 0, 1, 0, Duration.ofSeconds(5), 1);
+      assertThat(Catalog.target(service.id()).deployment(setup).nodes().getFirst().launch())
+          .isInstanceOfSatisfying(Image.class, i -> assertThat(i.data()).isEqualTo("/srv/kv"));
+    }
+  }
+
+  @Test
+  void timeoutsAreScaledByTheFileUnlessTheRunSaysOtherwise() throws IOException {
+    try (var service = read("command: x\ntimeout-scale: 3" + REGISTERS).register("kv")) {
+      var run = planned(service.id(), Map.of());
+      assertThat(run.deployment().readyWithin()).hasSeconds(180);
+      assertThat(run.plan().timing().recovery()).hasSeconds(45);
+      assertThat(run.plan().timing().detection()).hasMillis(1500);
+      assertThat(planned(service.id(), Map.of("timeout-scale", "2")).deployment().readyWithin())
+          .hasSeconds(120);
+      assertThatThrownBy(() -> planned(service.id(), Map.of("timeout-scale", "21")))
+          .hasMessageContaining("timeout-scale=21: want a whole number from 1 to 20");
+    }
+  }
+
+  private static Planner.ResolvedRun planned(String target, Map<String, String> options) {
+    return Planner.resolve(Planner.plan(Request.builder(target).options(options).build()));
+  }
+
   static Stream<Arguments> mistakes() {
     return Stream.of(
         Arguments.of("", "kv.yaml: it is empty"),
@@ -70,6 +104,9 @@ class ServiceFileTest {
         Arguments.of("command: x\nport: 80" + REGISTERS, ":2: 'port': it belongs to an image"),
         Arguments.of("compose: none.yaml" + REGISTERS, "there is no readable file"),
         Arguments.of("compose: c.yaml\nnodes: 3" + REGISTERS, ":2: 'nodes': the Compose file says"),
+        Arguments.of("command: x\ndata: /d" + REGISTERS, ":2: 'data': only an image"),
+        Arguments.of("image: a\nport: 1\ndata: d" + REGISTERS, "want an absolute path"),
+        Arguments.of("command: x\ntimeout-scale: 0" + REGISTERS, ":2: 'timeout-scale': want"),
         Arguments.of("endpoint: localhost" + REGISTERS, "want HOST:PORT"),
         Arguments.of("command: x\nnodes: many" + REGISTERS, ":2: 'nodes': want a whole number"),
         Arguments.of(
