@@ -157,6 +157,9 @@
           <fork>true</fork>
           <showWarnings>true</showWarnings>
           <compilerArgs>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

@@ -29,6 +29,9 @@ class WhatWasSkipped {
         skipped.add("tests in '" + environment.id() + "': " + why);
       }
     }
+    if (!"all".equals(System.getProperty("faultline.systems"))) {
+      skipped.add("runs of real systems that -Dfaultline.systems does not name; 'all' names each");
+    }
     System.out.println();
     if (skipped.isEmpty()) {
       System.out.println("faultline: nothing was skipped.");
