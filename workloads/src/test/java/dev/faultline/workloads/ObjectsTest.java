@@ -14,6 +14,7 @@ import dev.faultline.workloads.queue.QueueWorkload;
 import dev.faultline.workloads.uniqueids.UniqueIdsWorkload;
 import dev.faultline.workloads.watch.WatchWorkload;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -155,5 +156,31 @@ final class ObjectsTest {
     assertThat(calls)
         .filteredOn(c -> c.ask().f().equals("watch") && c.ask().value() == null)
         .hasSizeBetween(5, 15);
+  }
+
+  @Test
+  void deletesAreCompactedAndStreamsRewindWithoutARefusal() {
+    long[] last = {0};
+    List<Long> deleted = new ArrayList<>();
+    List<Call> calls =
+        Rehearsed.of(
+                new WatchWorkload(), Map.of("compact", "500ms", "deletes", "50", "rewinds", "20"))
+            .main(call -> {
+              if (call.ask().f().equals("watch")) {
+                return new Answer(
+                    MILLI, Outcome.OK, Map.of("events", List.of(), "next", last[0] + 1));
+              }
+              if (call.ask().f().equals("delete")) {
+                deleted.add(last[0] + 1);
+              }
+              return new Answer(
+                  MILLI, Outcome.OK, call.ask().f().equals("compact") ? null : ++last[0]);
+            });
+    assertThat(deleted).hasSizeBetween(500, 700);
+    assertThat(calls)
+        .anyMatch(c -> c.ask().f().equals("compact") && deleted.contains(c.ask().value()));
+    assertThat(calls)
+        .filteredOn(c -> c.ask().f().equals("watch") && c.ask().value() == null)
+        .hasSizeBetween(90, 150);
   }
 }

@@ -9,7 +9,7 @@ import dev.faultline.history.Outcome;
  *
  * @param gap time between two compactions, nanoseconds
  * @param due when the next one is, nanoseconds since the run's start
- * @param last the highest revision that a put returned
+ * @param last the highest revision that a put or delete returned
  * @param before what that was at the last compaction
  */
 record CompactScript(String duty, long gap, long due, long last, long before) implements Generator {
@@ -40,8 +40,9 @@ record CompactScript(String duty, long gap, long due, long last, long before) im
 
   @Override
   public Generator update(Context context, Completed done) {
-    boolean put = done.f().equals("put") && done.outcome() == Outcome.OK;
-    return put && done.output() instanceof Number revision && revision.longValue() > last
+    boolean wrote =
+        (done.f().equals("put") || done.f().equals("delete")) && done.outcome() == Outcome.OK;
+    return wrote && done.output() instanceof Number revision && revision.longValue() > last
         ? new CompactScript(duty, gap, due, revision.longValue(), before)
         : this;
   }

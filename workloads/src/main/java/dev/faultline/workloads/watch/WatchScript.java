@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param gap time between two watches of a client, nanoseconds
  * @param moves share of answers after which the stream changes places, percent
+ * @param rewinds share of answers after which the stream begins anew, percent
  * @param told answers so far
  */
-record WatchScript(List<Stream> streams, long gap, int moves, long told) implements Generator {
+record WatchScript(List<Stream> streams, long gap, int moves, int rewinds, long told)
+    implements Generator {
   /** From the first revision that is there. */
   private static final long FIRST = 0;
 
@@ -34,8 +36,9 @@ record WatchScript(List<Stream> streams, long gap, int moves, long told) impleme
     }
   }
 
-  static WatchScript of(List<String> clients, long gap, int moves) {
-    return new WatchScript(clients.stream().map(c -> new Stream(c, 1, 0)).toList(), gap, moves, 0);
+  static WatchScript of(List<String> clients, long gap, int moves, int rewinds) {
+    return new WatchScript(
+        clients.stream().map(c -> new Stream(c, 1, 0)).toList(), gap, moves, rewinds, 0);
   }
 
   @Override
@@ -62,7 +65,10 @@ record WatchScript(List<Stream> streams, long gap, int moves, long told) impleme
     }
     Stream before = streams.get(own);
     List<Stream> all = new ArrayList<>(streams);
-    all.set(own, new Stream(before.client, position(before, done), context.now() + gap));
+    boolean rewind = rewinds > 0 && context.random("watch/rewind", told).nextInt(100) < rewinds;
+    all.set(
+        own,
+        new Stream(before.client, rewind ? FIRST : position(before, done), context.now() + gap));
     if (moves > 0) {
       RandomGenerator random = context.random("watch/move", told);
       int other = random.nextInt(all.size());
@@ -73,7 +79,7 @@ record WatchScript(List<Stream> streams, long gap, int moves, long told) impleme
         all.set(other, all.get(other).at(from));
       }
     }
-    return new WatchScript(Collections.unmodifiableList(all), gap, moves, told + 1);
+    return new WatchScript(Collections.unmodifiableList(all), gap, moves, rewinds, told + 1);
   }
 
   private static long position(Stream stream, Completed done) {

@@ -20,13 +20,16 @@ import java.util.List;
  * them for a while and says how far it came. Watches that fire once are not of this interface.
  *
  * <p>With the option {@code compact}, writers also have old events forgotten. A watch that asks for
- * one of them fails, and its stream goes on from the first revision that is still there.
+ * one of them fails, and its stream goes on from the first revision that is still there. With
+ * {@code rewinds}, streams that keep up do so too.
  */
 public final class WatchWorkload implements Workload {
   private static final String WRITER = "writer";
   private static final String WATCHER = "watcher";
   private static final String MOVES = "moves";
   private static final String COMPACT = "compact";
+  private static final String REWINDS = "rewinds";
+  private static final String DELETES = "deletes";
   private static final double RATE = 60;
 
   @Override
@@ -48,6 +51,11 @@ public final class WatchWorkload implements Workload {
                 "put",
                 "a whole number, unique",
                 "its revision; revisions go up, from 1",
+                "an explicit refusal by the server"),
+            new Function(
+                "delete",
+                "null; only with the option deletes",
+                "its revision, or null if the key was absent; its event has the value null",
                 "an explicit refusal by the server"),
             new Function(
                 "watch",
@@ -73,6 +81,12 @@ public final class WatchWorkload implements Workload {
             "0s",
             List.of(),
             "interval between two compactions, which leave what is younger; 0s: none"),
+        new Option(
+            REWINDS,
+            "0",
+            List.of(),
+            "share of watches after which a stream begins anew at the compacted revision, percent"),
+        new Option(DELETES, "0", List.of(), "share of writes that delete their key, percent"),
         WorkloadSupport.keysOption("keys", "w"),
         WorkloadSupport.load(),
         WorkloadSupport.settle());
@@ -93,7 +107,8 @@ public final class WatchWorkload implements Workload {
   public Generator generator(Plan plan) {
     long gap = WorkloadSupport.duration(plan.setup(), "watch").toNanos();
     List<String> keys = keys(plan);
-    Generator puts =
+    int deletes = share(plan, DELETES);
+    Generator writes =
         WorkloadSupport.loaded(
             plan,
             "watch/pace",
@@ -102,19 +117,19 @@ public final class WatchWorkload implements Workload {
                 WRITER,
                 Generators.ops(
                     "watch/put",
-                    (client, random, n) ->
-                        new Ask(
-                            client.client(),
-                            "put",
-                            keys.get(random.nextInt(keys.size())),
-                            n + 1))));
+                    (client, random, n) -> {
+                      String key = keys.get(random.nextInt(keys.size()));
+                      return deletes > 0 && random.nextInt(100) < deletes
+                          ? new Ask(client.client(), "delete", key, null)
+                          : new Ask(client.client(), "put", key, n + 1);
+                    })));
     List<String> watchers =
         clients(plan).stream().filter(c -> c.duty().equals(WATCHER)).map(ClientSpec::id).toList();
-    Generator watches = WatchScript.of(watchers, gap, moves(plan));
+    Generator watches = WatchScript.of(watchers, gap, share(plan, MOVES), share(plan, REWINDS));
     long compact = compact(plan).toNanos();
     return compact == 0
-        ? Generators.any(watches, puts)
-        : Generators.any(watches, new CompactScript(WRITER, compact), puts);
+        ? Generators.any(watches, writes)
+        : Generators.any(watches, new CompactScript(WRITER, compact), writes);
   }
 
   /** Every node tells all from the start once more. */
@@ -164,17 +179,17 @@ public final class WatchWorkload implements Workload {
     return WorkloadSupport.patience(plan);
   }
 
-  /** Runs that were stored before there were these options have neither. */
-  private static boolean isNew(Plan plan) {
-    return plan.setup().options().containsKey(COMPACT);
+  /** A run that was stored before there was an option lacks it. */
+  private static boolean has(Plan plan, String option) {
+    return plan.setup().options().containsKey(option);
   }
 
-  private static int moves(Plan plan) {
-    return isNew(plan) ? WorkloadSupport.number(plan.setup(), MOVES, 0, 100) : 0;
+  private static int share(Plan plan, String option) {
+    return has(plan, option) ? WorkloadSupport.number(plan.setup(), option, 0, 100) : 0;
   }
 
   private static Duration compact(Plan plan) {
-    return isNew(plan) ? WorkloadSupport.duration(plan.setup(), COMPACT) : Duration.ZERO;
+    return has(plan, COMPACT) ? WorkloadSupport.duration(plan.setup(), COMPACT) : Duration.ZERO;
   }
 
   private static List<String> keys(Plan plan) {

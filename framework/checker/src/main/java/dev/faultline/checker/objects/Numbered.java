@@ -115,10 +115,10 @@ public record Numbered(Checker rule, Places places) implements Checker {
     return positions;
   }
 
-  /** The revisions that puts and watches return. */
+  /** The revisions that puts, deletes and watches return. */
   static List<@Nullable Object> revisions(Operation op) {
     List<@Nullable Object> revisions = new ArrayList<>();
-    if (op.f().equals("put")) {
+    if (op.f().equals("put") || op.f().equals("delete")) {
       revisions.add(answer(op));
     } else if (op.f().equals("watch") && op.output() instanceof Map<?, ?> answer) {
       revisions.add(op.input() instanceof Map<?, ?> asked ? asked.get("from") : null);

@@ -82,7 +82,7 @@ final class WatchCompaction implements Checker {
     }
     List<Batch> answers = WatchedEvents.answers(history);
     NavigableMap<Number, Map<@Nullable Object, SeenEvent>> known =
-        WatchedEvents.known(answers, history.operations(op -> op.f().equals("put")));
+        WatchedEvents.known(answers, WatchedEvents.writes(history));
     long examined = refused.size();
     for (Batch answer : answers) {
       if (WatchedEvents.asked(answer.op()) != null) {

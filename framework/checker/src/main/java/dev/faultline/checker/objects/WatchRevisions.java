@@ -24,7 +24,7 @@ import java.util.Map;
  * answers show more revisions of a key and value than puts asked for them ({@code twice}), and when
  * a put has no higher revision than one that had returned before it was invoked ({@code
  * out-of-order}). The revision of a put without an answer is known if a watch shows its value and
- * no other put had the same.
+ * no other put had the same. A delete counts as a put of null.
  */
 final class WatchRevisions implements Checker {
   static final Property PROPERTY =
@@ -40,25 +40,25 @@ final class WatchRevisions implements Checker {
     return WatchMutations.REVISIONS;
   }
 
-  /** A put with its revision. */
-  private record Put(Operation op, Number revision) {}
+  /** A put or delete with its revision. */
+  private record Write(Operation op, Number revision) {}
 
   @Override
   public Verdict check(History history, Budget budget) {
-    List<Operation> puts =
-        history.operations(op -> op.f().equals("put") && !OperationValues.failed(op));
-    Verdict over = OperationValues.exhausted(budget, puts.size());
+    List<Operation> writes =
+        WatchedEvents.writes(history).stream().filter(op -> !OperationValues.failed(op)).toList();
+    Verdict over = OperationValues.exhausted(budget, writes.size());
     if (over != null) {
       return over;
     }
     Map<Event, List<Operation>> asked = new HashMap<>();
-    for (Operation put : puts) {
+    for (Operation write : writes) {
       Event plain =
-          new Event(0L, OperationValues.plain(put.key()), OperationValues.plain(put.input()));
-      asked.computeIfAbsent(plain, e -> new ArrayList<>()).add(put);
+          new Event(0L, OperationValues.plain(write.key()), OperationValues.plain(write.input()));
+      asked.computeIfAbsent(plain, e -> new ArrayList<>()).add(write);
     }
     Map<Event, Map<Number, SeenEvent>> seen = new HashMap<>();
-    for (SeenEvent one : shown(history, puts)) {
+    for (SeenEvent one : shown(history, writes)) {
       Event plain = new Event(0L, one.event().key(), one.event().value());
       Map<Number, SeenEvent> all = seen.computeIfAbsent(plain, e -> new LinkedHashMap<>());
       SeenEvent before = all.isEmpty() ? null : all.values().iterator().next();
@@ -69,28 +69,28 @@ final class WatchRevisions implements Checker {
         return twice(before, one);
       }
     }
-    List<Put> known = new ArrayList<>();
-    for (Operation put : puts) {
-      Event own = WatchedEvents.event(put);
+    List<Write> known = new ArrayList<>();
+    for (Operation write : writes) {
+      Event own = WatchedEvents.event(write);
       Event plain =
-          new Event(0L, OperationValues.plain(put.key()), OperationValues.plain(put.input()));
+          new Event(0L, OperationValues.plain(write.key()), OperationValues.plain(write.input()));
       Map<Number, SeenEvent> all = seen.getOrDefault(plain, Map.of());
       if (own != null) {
-        known.add(new Put(put, own.revision()));
+        known.add(new Write(write, own.revision()));
       } else if (all.size() == 1 && asked.getOrDefault(plain, List.of()).size() == 1) {
-        known.add(new Put(put, all.keySet().iterator().next()));
+        known.add(new Write(write, all.keySet().iterator().next()));
       }
     }
     return inOrder(known);
   }
 
   /** Each event in each place that shows it. */
-  private static List<SeenEvent> shown(History history, List<Operation> puts) {
+  private static List<SeenEvent> shown(History history, List<Operation> writes) {
     List<SeenEvent> shown = new ArrayList<>();
-    for (Operation put : puts) {
-      Event event = WatchedEvents.event(put);
+    for (Operation write : writes) {
+      Event event = WatchedEvents.event(write);
       if (event != null) {
-        shown.add(new SeenEvent(put, event));
+        shown.add(new SeenEvent(write, event));
       }
     }
     for (Batch answer : WatchedEvents.answers(history)) {
@@ -103,38 +103,45 @@ final class WatchRevisions implements Checker {
     return new Verdict.Invalid(
         "twice",
         new Witness(
-            "%s was put to %s at revision %d, and again at revision %d."
-                .formatted(
-                    one.event().key(),
-                    OperationValues.json(one.event().value()),
-                    one.event().revision(),
-                    other.event().revision()),
+            one.event().value() == null
+                ? "%s has more delete events than deletes, among them revisions %d and %d."
+                    .formatted(one.event().key(), one.event().revision(), other.event().revision())
+                : "%s was put to %s at revision %d, and again at revision %d."
+                    .formatted(
+                        one.event().key(),
+                        OperationValues.json(one.event().value()),
+                        one.event().revision(),
+                        other.event().revision()),
             List.of(OperationValues.step(one.op(), null), OperationValues.step(other.op(), null))));
   }
 
   /** By invocation, against the highest of those that had returned. */
-  private static Verdict inOrder(List<Put> puts) {
-    List<Put> byReturn = new ArrayList<>(puts);
-    byReturn.sort(Comparator.comparingLong(put -> put.op.returned()));
-    Put highest = null;
+  private static Verdict inOrder(List<Write> writes) {
+    List<Write> byReturn = new ArrayList<>(writes);
+    byReturn.sort(Comparator.comparingLong(write -> write.op.returned()));
+    Write highest = null;
     int at = 0;
-    for (Put put : puts) {
-      while (at < byReturn.size() && byReturn.get(at).op.precedes(put.op)) {
-        Put next = byReturn.get(at++);
+    for (Write write : writes) {
+      while (at < byReturn.size() && byReturn.get(at).op.precedes(write.op)) {
+        Write next = byReturn.get(at++);
         if (highest == null || Whole.compare(next.revision, highest.revision) > 0) {
           highest = next;
         }
       }
-      if (highest != null && Whole.compare(put.revision, highest.revision) <= 0) {
+      if (highest != null && Whole.compare(write.revision, highest.revision) <= 0) {
         return new Verdict.Invalid(
             "out-of-order",
             new Witness(
-                "A put has revision %d, and one that was over before has revision %d."
-                    .formatted(put.revision, highest.revision),
+                "A %s has revision %d, and %s that was over before has revision %d."
+                    .formatted(
+                        write.op.f(),
+                        write.revision,
+                        write.op.f().equals(highest.op.f()) ? "one" : "a " + highest.op.f(),
+                        highest.revision),
                 List.of(
-                    OperationValues.step(highest.op, null), OperationValues.step(put.op, null))));
+                    OperationValues.step(highest.op, null), OperationValues.step(write.op, null))));
       }
     }
-    return new Verdict.Valid(puts.size());
+    return new Verdict.Valid(writes.size());
   }
 }

@@ -22,16 +22,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules about watches, which etcd's robustness tests check too. A {@code put} returns its revision.
- * A {@code watch} from a revision returns {@code {events, next}}: all events from that revision up
- * to, but not including, {@code next}. One from the first revision that is still there says in
- * {@code from} which that is.
+ * Rules about watches, which etcd's robustness tests check too. A {@code put} returns its revision,
+ * and so does a {@code delete}, whose event has the value null. A {@code watch} from a revision
+ * returns {@code {events, next}}: all events from that revision up to, but not including, {@code
+ * next}. One from the first revision that is still there says in {@code from} which that is.
  *
- * <p>{@link #ORDER}: revisions increase ({@code backwards}), none is repeated ({@code twice}), and
- * all lie in that range ({@code out-of-range}). {@link #GAP}: a watch has every event of its range
- * that an acknowledged put or another watch shows ({@code gap}); unknown if no watch reached the
- * last acknowledged put. {@link #FAITHFUL}: an event equals its put and the same event in other
- * watches ({@code two-values}), and its value may have been put by then ({@code never-put}, {@code
+ * <p>{@link #ORDER}: revisions increase, also from one answer of a stream to the next ({@code
+ * backwards}), none is repeated ({@code twice}), and all lie in that range ({@code out-of-range}).
+ * {@link #GAP}: a watch has every event of its range that an acknowledged put or another watch
+ * shows ({@code gap}, or {@code lost-delete} for a delete); unknown if no watch reached the last
+ * acknowledged put. {@link #FAITHFUL}: an event equals its put and the same event in other watches
+ * ({@code two-values}), and its value may have been put by then ({@code never-put}, {@code
  * refused}, {@code too-early}).
  */
 final class WatchStream implements Checker {
@@ -73,18 +74,25 @@ final class WatchStream implements Checker {
   @Override
   public Verdict check(History history, Budget budget) {
     List<Batch> told = WatchedEvents.answers(history);
-    List<Operation> puts = history.operations(op -> op.f().equals("put"));
+    List<Operation> writes = WatchedEvents.writes(history);
     Verdict over = OperationValues.exhausted(budget, told.size());
     return over != null
         ? over
         : property.equals(ORDER)
             ? inOrder(told)
-            : property.equals(GAP) ? gaps(told, puts) : believable(told, puts);
+            : property.equals(GAP) ? gaps(history, told, writes) : believable(told, writes);
   }
 
   private static Verdict inOrder(List<Batch> answers) {
     long examined = 0;
+    Map<Integer, Batch> lastWithEvents = new HashMap<>();
     for (Batch answer : answers) {
+      Batch earlier =
+          answer.events().isEmpty() ? null : lastWithEvents.put(answer.op().process(), answer);
+      Verdict back = earlier == null ? null : wentBack(earlier, answer);
+      if (back != null) {
+        return back;
+      }
       Number before = null;
       Set<Event> once = new HashSet<>();
       for (Event e : answer.events()) {
@@ -113,9 +121,24 @@ final class WatchStream implements Checker {
     return new Verdict.Valid(examined);
   }
 
-  private static Verdict gaps(List<Batch> answers, List<Operation> puts) {
+  /** The violation if an answer goes on where an earlier one ended, but with an older event. */
+  private static @Nullable Verdict wentBack(Batch earlier, Batch answer) {
+    Number reached = earlier.events().getLast().revision();
+    Number first = answer.events().getFirst().revision();
+    if (Whole.compare(earlier.next(), answer.from()) != 0 || Whole.compare(first, reached) >= 0) {
+      return null;
+    }
+    return invalid(
+        "backwards",
+        "A watch went back in time: it had reached revision %d, and went on with revision %d."
+            .formatted(reached, first),
+        earlier.op(),
+        answer.op());
+  }
+
+  private static Verdict gaps(History history, List<Batch> answers, List<Operation> writes) {
     NavigableMap<Number, Map<@Nullable Object, SeenEvent>> known =
-        WatchedEvents.known(answers, puts);
+        WatchedEvents.known(answers, writes);
     long examined = 0;
     Number reached = null;
     for (Batch answer : answers) {
@@ -132,23 +155,13 @@ final class WatchStream implements Checker {
           examined++;
           Event e = shown.event();
           if (!has.contains(new Event(e.revision(), e.key(), null))) {
-            return invalid(
-                "gap",
-                "A watch from %d up to %d leaves out revision %d, %s to %s."
-                    .formatted(
-                        answer.from(),
-                        answer.next(),
-                        e.revision(),
-                        e.key(),
-                        OperationValues.json(e.value())),
-                shown.op(),
-                answer.op());
+            return leftOut(history, answer, shown);
           }
         }
       }
     }
-    for (Operation put : puts) {
-      Number revision = put.ok() ? OperationValues.whole(put.output()) : null;
+    for (Operation write : writes) {
+      Number revision = write.ok() ? OperationValues.whole(write.output()) : null;
       if (revision != null && (reached == null || Whole.compare(revision, reached) >= 0)) {
         return Verdict.Unknown.unread(
             "no watch came as far as revision %d, which was acknowledged".formatted(revision),
@@ -158,22 +171,47 @@ final class WatchStream implements Checker {
     return new Verdict.Valid(examined);
   }
 
-  private static Verdict believable(List<Batch> answers, List<Operation> puts) {
+  /** A lost delete is shown with the compaction at its revision, if there was one. */
+  private static Verdict leftOut(History history, Batch answer, SeenEvent shown) {
+    Event event = shown.event();
+    String gap =
+        "watch from %d up to %d leaves out %s."
+            .formatted(answer.from(), answer.next(), event.text());
+    if (event.value() != null) {
+      return invalid("gap", "A " + gap, shown.op(), answer.op());
+    }
+    String lost = "A delete was lost: a " + gap;
+    for (Operation compact : history.operations(op -> op.f().equals("compact"))) {
+      if (!OperationValues.failed(compact)
+          && compact.invoked() < answer.op().returned()
+          && event.revision().equals(OperationValues.whole(compact.input()))) {
+        return invalid(
+            "lost-delete",
+            lost + " The compaction at that revision may drop only earlier events.",
+            shown.op(),
+            compact,
+            answer.op());
+      }
+    }
+    return invalid("lost-delete", lost, shown.op(), answer.op());
+  }
+
+  private static Verdict believable(List<Batch> answers, List<Operation> writes) {
     NavigableMap<Number, Map<@Nullable Object, SeenEvent>> known =
-        WatchedEvents.known(answers, puts);
+        WatchedEvents.known(answers, writes);
     Map<Event, Operation> asked = new HashMap<>();
     Map<Event, Operation> refused = new HashMap<>();
-    for (Operation put : puts) {
-      Event e = new Event(0L, OperationValues.plain(put.key()), OperationValues.plain(put.input()));
-      (OperationValues.failed(put) ? refused : asked).putIfAbsent(e, put);
+    for (Operation write : writes) {
+      Event e =
+          new Event(0L, OperationValues.plain(write.key()), OperationValues.plain(write.input()));
+      (OperationValues.failed(write) ? refused : asked).putIfAbsent(e, write);
     }
     long examined = 0;
     for (Batch answer : answers) {
       for (Event e : answer.events()) {
         examined++;
-        String what =
-            "revision %d, %s to %s"
-                .formatted(e.revision(), e.key(), OperationValues.json(e.value()));
+        String what = e.text();
+        String f = e.value() == null ? "delete" : "put";
         SeenEvent first = known.getOrDefault(e.revision(), Map.of()).get(e.key());
         if (first != null && !Objects.equals(first.event().value(), e.value())) {
           return invalid(
@@ -184,20 +222,23 @@ final class WatchStream implements Checker {
               answer.op());
         }
         Event plain = new Event(0L, e.key(), e.value());
-        Operation put = asked.get(plain);
+        Operation write = asked.get(plain);
         Operation no = refused.get(plain);
-        if (put == null && no == null) {
+        if (write == null && no == null) {
           return invalid(
-              "never-put", "A watch returned %s, never put.".formatted(what), answer.op());
-        } else if (put == null && no != null) {
+              "never-put",
+              "A watch returned %s, never %s."
+                  .formatted(what, e.value() == null ? "asked for" : "put"),
+              answer.op());
+        } else if (write == null && no != null) {
           return invalid(
               "refused",
-              "A watch returned %s, whose put certainly failed.".formatted(what),
+              "A watch returned %s, whose %s certainly failed.".formatted(what, f),
               no,
               answer.op());
-        } else if (put != null && put.invoked() > answer.op().returned()) {
+        } else if (write != null && write.invoked() > answer.op().returned()) {
           return invalid(
-              "too-early", "A watch returned %s too early.".formatted(what), answer.op(), put);
+              "too-early", "A watch returned %s too early.".formatted(what), answer.op(), write);
         }
       }
     }
@@ -206,8 +247,6 @@ final class WatchStream implements Checker {
 
   private static Verdict invalid(String clause, String sentence, Operation... ops) {
     return new Verdict.Invalid(
-        clause,
-        new Witness(
-            sentence, List.of(ops).stream().map(op -> OperationValues.step(op, null)).toList()));
+        clause, new Witness(sentence, List.of(ops).stream().map(WatchedEvents::step).toList()));
   }
 }

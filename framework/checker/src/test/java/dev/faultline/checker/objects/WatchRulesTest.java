@@ -6,7 +6,9 @@ import static dev.faultline.checker.objects.Histories.info;
 import static dev.faultline.checker.objects.Histories.invoke;
 import static dev.faultline.checker.objects.Histories.ok;
 import static dev.faultline.checker.objects.Histories.returns;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@code watch.revisions}, {@code watch.compaction}, and what a compaction is to other rules. */
@@ -128,5 +130,47 @@ final class WatchRulesTest {
     valid("watch.no-gap", 1, PUTS + compact + first(3, LAST, 4));
     valid("watch.order", 1, PUTS + compact + first(3, LAST, 4));
     invalid("watch.order", "out-of-range", PUTS + compact + first(4, LAST, 5));
+  }
+
+  private static final String DELETED =
+      put("p0", 11, 1) + ok("p0", "delete", "key=w1", "key=w1 2") + put("p0", 13, 3);
+
+  @Test
+  void aDeleteAtTheCompactedRevisionMustBeReturned() {
+    String compacted = DELETED + ok("p0", "compact", "2", "");
+    valid("watch.no-gap", 2, compacted + first(2, "[[2,\"w1\",null],[3,\"w1\",13]]", 4));
+    assertThat(invalid("watch.no-gap", "lost-delete", compacted + first(2, LAST, 4)).toString())
+        .contains("A delete was lost", "compact 2 ok");
+    invalid("watch.no-gap", "lost-delete", DELETED + watch(2, LAST, 4));
+    invalid(COMPACTION, "left-out", compacted + first(3, LAST, 4));
+  }
+
+  @Test
+  void eachDeleteEventNeedsADeleteThatMayHaveFoundItsKey() {
+    String event = watch(2, "[[2,\"w1\",null]]", 3);
+    valid("watch.faithful", 1, DELETED + event);
+    valid("watch.faithful", 1, info("p0", "delete", "key=w1") + event);
+    invalid("watch.faithful", "never-put", ok("p0", "delete", "key=w1", "key=w1") + event);
+    valid(REVISIONS, 3, DELETED + event);
+    invalid(REVISIONS, "twice", DELETED + watch(4, "[[4,\"w1\",null]]", 5));
+    invalid(REVISIONS, "out-of-order", PUTS + ok("p0", "delete", "key=w1", "key=w1 2"));
+  }
+
+  @Test
+  void aStreamGoesBackOnlyIfItIsAskedTo() {
+    String reached = PUTS + watch(3, LAST, 4) + watch(4, "[]", 4);
+    String older = "[[2,\"w1\",12],[3,\"w1\",13]]";
+    valid("watch.order", 3, reached + watch(2, older, 4));
+    invalid("watch.order", "backwards", reached + watch(4, older, 4));
+    invalid("watch.order", "out-of-range", reached + watch(4, LAST, 4));
+  }
+
+  @Test
+  void aWitnessShowsALongAnswerAsRangesOfRevisions() {
+    String events =
+        Stream.of(1, 3, 4, 5, 6).map(r -> "[%d,\"w1\",0]".formatted(r)).toList().toString();
+    assertThat(
+            invalid("watch.no-gap", "gap", PUTS + watch(1, events.replace(" ", ""), 7)).toString())
+        .contains("watch from 1 → revisions 1, 3–6");
   }
 }

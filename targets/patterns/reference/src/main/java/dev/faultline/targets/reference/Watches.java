@@ -3,14 +3,19 @@ package dev.faultline.targets.reference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that was put, in the order of revisions from 1, but for what was compacted. */
+/**
+ * Everything that was put or deleted, in the order of revisions from 1, but for what was compacted.
+ */
 final class Watches implements Kind {
   private final Defect defect;
   private final List<List<@Nullable Object>> events = new ArrayList<>();
+  private final Set<@Nullable Object> present = new LinkedHashSet<>();
 
   /** The first revision that is told. */
   private long first = 1;
@@ -27,7 +32,12 @@ final class Watches implements Kind {
   @Override
   public Answer apply(Call call) {
     return switch (call.f()) {
-      case "put" -> {
+      case "put", "delete" -> {
+        if (call.f().equals("put")) {
+          present.add(call.key());
+        } else if (!present.remove(call.key())) {
+          yield Answer.done(null);
+        }
         long revision = events.size() + 1L;
         events.add(Arrays.asList(revision, call.key(), call.value()));
         yield Answer.done(revision);
