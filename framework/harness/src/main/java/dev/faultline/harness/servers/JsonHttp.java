@@ -5,6 +5,7 @@ import dev.faultline.json.Json;
 import dev.faultline.json.JsonException;
 import dev.faultline.json.JsonView;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -99,28 +100,52 @@ public class JsonHttp implements AutoCloseable {
    */
   public final JsonView call(String path, Map<String, @Nullable Object> body, Duration within)
       throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(base.resolve(path))
-            .timeout(within)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(Json.write(body)))
-            .build();
-    HttpResponse<String> response;
-    try {
-      response = http.send(request, HttpResponse.BodyHandlers.ofString());
-    } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw new UnsentException(e);
-    }
+    HttpResponse<String> response = post(path, body, within, HttpResponse.BodyHandlers.ofString());
     try {
       JsonView answer = JsonView.parse(system + path, response.body());
       if (response.statusCode() != 200) {
-        JsonView error = answer.find("error");
+        JsonView error = answer.find(answer.find("error") == null ? "message" : "error");
         throw new RefusedException(
             error == null ? "status " + response.statusCode() : error.string());
       }
       return answer;
     } catch (JsonException e) {
       throw new IOException("status " + response.statusCode() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Posts a request whose answer goes on until the caller closes it. Throws as {@link #call} does.
+   *
+   * @param within longest time to wait for the answer to begin
+   */
+  public final InputStream stream(String path, Map<String, @Nullable Object> body, Duration within)
+      throws IOException, InterruptedException {
+    HttpResponse<InputStream> response =
+        post(path, body, within, HttpResponse.BodyHandlers.ofInputStream());
+    if (response.statusCode() != 200) {
+      response.body().close();
+      throw new RefusedException("status " + response.statusCode());
+    }
+    return response.body();
+  }
+
+  private <T> HttpResponse<T> post(
+      String path,
+      Map<String, @Nullable Object> body,
+      Duration within,
+      HttpResponse.BodyHandler<T> handler)
+      throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(base.resolve(path))
+            .timeout(within)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(Json.write(body)))
+            .build();
+    try {
+      return http.send(request, handler);
+    } catch (ConnectException | HttpConnectTimeoutException e) {
+      throw new UnsentException(e);
     }
   }
 
