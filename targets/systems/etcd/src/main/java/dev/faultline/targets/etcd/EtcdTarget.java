@@ -7,6 +7,7 @@ import dev.faultline.harness.servers.Servers;
 import dev.faultline.harness.servers.Servers.Server;
 import dev.faultline.harness.servers.SystemTarget;
 import dev.faultline.spec.Claim;
+import dev.faultline.workloads.WorkloadSupport;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +19,13 @@ import java.util.Map;
  */
 public final class EtcdTarget extends SystemTarget {
   private static final String DATA = "/var/lib/etcd";
+  private static final String SNAPSHOT_COUNT = "snapshot-count";
   private static final int CLIENT_PORT = 2379;
 
   public EtcdTarget() {
     super(
         "etcd",
-        "etcd 3.4, a replicated key-value store with leases and locks",
+        "etcd, a replicated key-value store with leases, locks and watches",
         "Consensus",
         "Lease",
         "Replicated Log");
@@ -39,6 +41,7 @@ public final class EtcdTarget extends SystemTarget {
         "holding",
         setup -> Client.Blocking.inHosts(LockedCounter::new).failing(LockedCounter.REASONS));
     offers("lease", setup -> Client.Blocking.inHarness(Leases::new).failing(Leases.REASONS));
+    offers("watch", setup -> Client.Blocking.inHarness(Watches::new).failing(Watches.REASONS));
   }
 
   @Override
@@ -57,7 +60,9 @@ public final class EtcdTarget extends SystemTarget {
         // A change blocks its client on a server that is cut off, and reads are what shows there.
         new Option(
             "ttl", "2", List.of(), "term of a lease in seconds; etcd raises it to at least 2"),
-        new Option("writes", "25", List.of(), "share of operations that change a value, percent"));
+        new Option("writes", "25", List.of(), "share of operations that change a value, percent"),
+        new Option(SNAPSHOT_COUNT, "100000", List.of(), "log entries between two snapshots"),
+        version("3.4.23"));
   }
 
   @Override
@@ -74,17 +79,31 @@ public final class EtcdTarget extends SystemTarget {
             "guard",
             "lock",
             "etcd.io, docs v3.4, learning/api, transaction: comparison and write are one step"),
+        watchClaim("watch.order", "events are ordered by revision, and unique"),
+        watchClaim("watch.no-gap", "a watch drops no event of the history that is kept"),
+        watchClaim("watch.faithful", "events are the changes of the store"),
+        watchClaim("watch.revisions", "each change has one revision, and revisions increase"),
+        watchClaim("watch.compaction", "a watch can resume at any revision that is kept"),
         noCrash());
+  }
+
+  private static Claim watchClaim(String property, String promise) {
+    return claim(
+        property, FAULTS, Map.of(), "etcd.io, docs v3.5, learning/api_guarantees: " + promise);
   }
 
   @Override
   public Deployment deployment(Setup setup) {
+    int snapshotCount = WorkloadSupport.number(setup, SNAPSHOT_COUNT, 1, 1_000_000);
     Servers servers =
-        Servers.of(setup, "e", 3, "faultline/etcd")
+        Servers.of(setup, "e", 3, image(setup))
             .clients(CLIENT_PORT)
             .peers(2381)
             .ready("ready to serve client requests")
             .event("leader", "became leader at term (?<term>\\d+)")
+            .event(
+                "snapshot-installed", "\\[commit: \\d+] restored snapshot \\[index: (?<index>\\d+)")
+            .environment("ETCD_SNAPSHOT_COUNT", Integer.toString(snapshotCount))
             // Other architectures than amd64 start only when they are named.
             .environment("ETCD_UNSUPPORTED_ARCH", "arm64")
             .storing(DATA);

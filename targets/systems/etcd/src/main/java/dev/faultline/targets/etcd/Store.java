@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Whole numbers under keys, by etcd's key-value API. */
 final class Store {
   /** Longer than any deadline of the harness, which interrupts. */
-  private static final Duration WITHIN = Duration.ofSeconds(30);
+  static final Duration WITHIN = Duration.ofSeconds(30);
 
   private final Gateway gateway;
 
@@ -38,8 +38,30 @@ final class Store {
     }
   }
 
-  void put(String key, long value) throws IOException, InterruptedException {
-    JsonView unused = gateway.call("/v3/kv/put", new LinkedHashMap<>(pair(key, value)), WITHIN);
+  /** Sets a key, and returns the revision of that. */
+  long put(String key, long value) throws IOException, InterruptedException {
+    return revision(gateway.call("/v3/kv/put", new LinkedHashMap<>(pair(key, value)), WITHIN));
+  }
+
+  /** Deletes a key, and returns the revision of that; null if the key was absent. */
+  @Nullable Long delete(String key) throws IOException, InterruptedException {
+    JsonView answer =
+        gateway.call("/v3/kv/deleterange", Map.of("key", Gateway.encode(key)), WITHIN);
+    return answer.find("deleted") == null ? null : revision(answer);
+  }
+
+  /** Lets the servers drop all events before a revision. */
+  void compact(long revision) throws IOException, InterruptedException {
+    JsonView unused = gateway.call("/v3/kv/compaction", Map.of("revision", revision), WITHIN);
+  }
+
+  /** The cluster's last revision, by a linearizable read. */
+  long lastRevision() throws IOException, InterruptedException {
+    return revision(gateway.call("/v3/kv/range", Map.of("key", Gateway.encode("any")), WITHIN));
+  }
+
+  private static long revision(JsonView answer) {
+    return Long.parseLong(answer.get("header").get("revision").string());
   }
 
   /**

@@ -1,9 +1,11 @@
 package dev.faultline.targets.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.Setup;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -26,5 +28,21 @@ final class EtcdTargetTest {
         .containsExactlyInAnyOrder("no lock: ", "no read: ", "lost the lock");
     assertThat(etcd.client("locked-counter", setup).definite("read")).isEmpty();
     assertThat(etcd.client("lease", setup).definite("renew")).containsExactly("not held");
+  }
+
+  @Test
+  void aSnapshotCountOfZeroIsRefused() {
+    Map<String, String> options = options();
+    options.put("snapshot-count", "0");
+    Setup setup = new Setup("correct", "containers", options, 0, 0, 0, Duration.ofSeconds(1), 1);
+    assertThatThrownBy(() -> new EtcdTarget().deployment(setup))
+        .hasMessageStartingWith("-o snapshot-count=0: want");
+  }
+
+  /** The default options. */
+  static Map<String, String> options() {
+    Map<String, String> options = new HashMap<>();
+    new EtcdTarget().options().forEach(option -> options.put(option.name(), option.defaultValue()));
+    return options;
   }
 }

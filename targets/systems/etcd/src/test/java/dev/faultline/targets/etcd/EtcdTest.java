@@ -5,7 +5,6 @@ import dev.faultline.harness.plan.Catalog;
 import dev.faultline.junit.SystemRun;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class EtcdTest {
   @BeforeAll
   static void needsContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needs("etcd");
   }
 
   private static SystemRun run(String workload) {
@@ -64,7 +63,9 @@ class EtcdTest {
   @Test
   void aDeposedLeaderWhoseDiskStalledRevokesAHealthyLease() throws IOException {
     EtcdTarget etcd = new EtcdTarget();
-    Setup setup = new Setup("correct", "containers", Map.of(), 3, 0, 0, Duration.ofSeconds(12), 1);
+    Setup setup =
+        new Setup(
+            "correct", "containers", EtcdTargetTest.options(), 3, 0, 0, Duration.ofSeconds(12), 1);
     Set<String> can = Catalog.environment("containers").capabilities(etcd.deployment(setup));
     Assumptions.assumeTrue(
         can.contains("disk.stall"), "a disk of a node's own takes root and loop devices");

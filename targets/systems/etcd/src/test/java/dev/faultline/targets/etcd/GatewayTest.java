@@ -69,6 +69,12 @@ class GatewayTest {
   }
 
   @Test
+  void newerServersNameTheErrorInAMessage() {
+    assertThatThrownBy(() -> answer("503 Unavailable", "{\"message\":\"no leader\"}", "write", 7L))
+        .hasToString("no leader");
+  }
+
+  @Test
   void valuesAreWholeNumbersAndAnUnknownKeyIsNull() throws Exception {
     String found = "{\"kvs\":[{\"value\":\"" + Gateway.encode("41") + "\"}],\"count\":\"1\"}";
     assertThat(answer("200 OK", found, "read", null)).isEqualTo(new Result.Ok(41L));

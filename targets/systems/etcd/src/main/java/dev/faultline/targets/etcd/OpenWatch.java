@@ -1,0 +1,88 @@
+package dev.faultline.targets.etcd;
+
+import dev.faultline.json.JsonView;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Scanner;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One watch of all keys. Its events are passed on as they came: none is sorted or dropped. */
+final class OpenWatch implements AutoCloseable {
+  private static final String ENDED = "{\"error\":\"the connection was closed\"}";
+
+  /** Twice the interval at which etcd serves watches that are behind. */
+  private static final long WAIT_MILLIS = 200;
+
+  private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+  private final InputStream body;
+  private long next;
+  private long compacted;
+
+  OpenWatch(Gateway gateway, long from) throws IOException, InterruptedException {
+    String all = Gateway.encode("\0");
+    Map<String, Object> create = Map.of("key", all, "range_end", all, "start_revision", from);
+    body = gateway.stream("/v3/watch", Map.of("create_request", create), Store.WITHIN);
+    next = from;
+    Thread.ofVirtual().name("watches from " + from).start(this::read);
+  }
+
+  private void read() {
+    new Scanner(body, StandardCharsets.UTF_8).useDelimiter("\n").forEachRemaining(lines::add);
+    lines.add(ENDED);
+  }
+
+  /** The revision after the highest that was returned. */
+  long next() {
+    return next;
+  }
+
+  /** The compacted revision if the server has cancelled the watch because of it, else 0. */
+  long compacted() {
+    return compacted;
+  }
+
+  /** The events since the last call; waits briefly if there are none. */
+  List<List<@Nullable Object>> poll() throws IOException, InterruptedException {
+    List<List<@Nullable Object>> events = new ArrayList<>();
+    while (compacted == 0) {
+      String line = lines.poll(events.isEmpty() ? WAIT_MILLIS : 0, TimeUnit.MILLISECONDS);
+      if (line == null) {
+        break;
+      }
+      JsonView result = JsonView.parse("etcd/v3/watch", line).find("result");
+      if (result != null && result.find("compact_revision") != null) {
+        compacted = Long.parseLong(result.get("compact_revision").string());
+      } else if (result == null || result.find("canceled") != null) {
+        throw new IOException("the watch has ended: " + line);
+      } else if (result.find("events") != null) {
+        result.get("events").list().forEach(event -> events.add(receive(event)));
+      }
+    }
+    return events;
+  }
+
+  private List<@Nullable Object> receive(JsonView event) {
+    JsonView pair = event.get("kv");
+    long revision = Long.parseLong(pair.get("mod_revision").string());
+    next = Math.max(next, revision + 1);
+    // The gateway leaves out the type PUT, which is the default.
+    Long value =
+        event.find("type") == null
+            ? Long.valueOf(Gateway.decode(pair.get("value").string()))
+            : null;
+    return Arrays.asList(revision, Gateway.decode(pair.get("key").string()), value);
+  }
+
+  @Override
+  public void close() throws IOException {
+    body.close();
+  }
+}
