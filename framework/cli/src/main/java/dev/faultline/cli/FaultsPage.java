@@ -153,10 +153,10 @@ final class FaultsPage {
 
       Partitions, disturbed links, pauses, kills and stops work with any image. Two kinds need one line each:
 
-      | for | in the target | in the Dockerfile |
+      | for | in the target | in the recipe of its image |
       | --- | --- | --- |
       | faults of disks, `kill.lose-unsynced`, `kill.wipe` | `Servers.storing("/var/lib/NAME")`, the directory of its data | nothing |
-      | wrong clocks | `Servers.preloaded()` | `COPY --from=faultline/shim / /usr/local/lib/faultline/` |
+      | wrong clocks | `Servers.preloaded()` | `preload` |
 
       ## Clocks of real systems
 
