@@ -2,8 +2,6 @@ package dev.faultline.targets.postgres;
 
 import dev.faultline.harness.Client;
 import dev.faultline.json.JsonView;
-import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The bank. A transfer reads both balances and writes what it has computed from them, without
@@ -16,10 +14,9 @@ final class Accounts implements SqlSession.Body {
   private static final String UPDATE = "UPDATE accounts SET balance = ? WHERE name = ?";
 
   @Override
-  public @Nullable Object run(SqlSession session, Client.Invocation op)
-      throws SQLException, InterruptedException {
+  public Client.Result run(SqlSession session, Client.Invocation op) throws Exception {
     if (op.f().equals("read")) {
-      return session.query(SELECT);
+      return new Client.Result.Ok(session.query(SELECT));
     }
     JsonView value = JsonView.of(op.f(), op.value());
     if (op.f().equals("open")) {
@@ -28,20 +25,14 @@ final class Accounts implements SqlSession.Body {
           value.get("account").string(),
           value.get("balance").integer());
     } else {
-      transfer(
-          session,
-          value.get("from").string(),
-          value.get("to").string(),
-          value.get("amount").integer());
+      String from = value.get("from").string();
+      String to = value.get("to").string();
+      long amount = value.get("amount").integer();
+      JsonView balances =
+          JsonView.of("accounts", session.query(SELECT + " WHERE name IN (?, ?)", from, to));
+      session.update(UPDATE, balances.get(from).integer() - amount, from);
+      session.update(UPDATE, balances.get(to).integer() + amount, to);
     }
-    return null;
-  }
-
-  private static void transfer(SqlSession session, String from, String to, long amount)
-      throws SQLException, InterruptedException {
-    JsonView balances =
-        JsonView.of("accounts", session.query(SELECT + " WHERE name IN (?, ?)", from, to));
-    session.update(UPDATE, balances.get(from).integer() - amount, from);
-    session.update(UPDATE, balances.get(to).integer() + amount, to);
+    return new Client.Result.Ok(null);
   }
 }

@@ -2,23 +2,28 @@ package dev.faultline.targets.postgres;
 
 import java.net.InetSocketAddress;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Connections to a server, and its tables. */
-final class Database {
+/** A database that a user reaches without a password. */
+record Database(String name, String user) {
   private static final int TIMEOUT_SECONDS = 8;
 
-  private Database() {}
-
-  static Connection connect(InetSocketAddress server) throws SQLException {
+  /** Connects to the only server, or to the first of several that is a primary. */
+  Connection connect(Collection<InetSocketAddress> servers) throws SQLException {
     PGSimpleDataSource source = new PGSimpleDataSource();
-    source.setServerNames(new String[] {server.getHostString()});
-    source.setPortNumbers(new int[] {server.getPort()});
-    source.setDatabaseName("postgres");
-    source.setUser("postgres");
+    source.setServerNames(servers.stream().map(s -> s.getHostString()).toArray(String[]::new));
+    source.setPortNumbers(servers.stream().mapToInt(InetSocketAddress::getPort).toArray());
+    source.setTargetServerType(servers.size() == 1 ? "any" : "primary");
+    // The driver would remember each server's role for 10 s, for all clients together.
+    source.setHostRecheckSeconds(0);
+    source.setDatabaseName(name);
+    source.setUser(user);
     // Without a password the driver would look into the user's own password file.
     source.setPassword("");
     source.setSslMode("disable");
@@ -28,16 +33,15 @@ final class Database {
     return source.getConnection();
   }
 
-  static void createTables(InetSocketAddress server) throws SQLException {
-    try (Connection connection = connect(server);
-        Statement statement = connection.createStatement()) {
-      for (String table :
-          List.of(
-              KeyValueTable.LISTS.definition(),
-              KeyValueTable.REGISTERS.definition(),
-              Accounts.DEFINITION)) {
-        statement.execute("CREATE TABLE IF NOT EXISTS " + table);
-      }
+  /**
+   * Runs one statement on a connection of its own; returns the first value of a query, null if it
+   * has no row, and an empty text for any other statement.
+   */
+  @Nullable String execute(InetSocketAddress server, String sql) throws SQLException {
+    try (Connection connection = connect(List.of(server));
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null) {
+      return rows == null ? "" : rows.next() ? rows.getString(1) : null;
     }
   }
 }

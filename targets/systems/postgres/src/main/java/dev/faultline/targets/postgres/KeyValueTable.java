@@ -2,7 +2,6 @@ package dev.faultline.targets.postgres;
 
 import dev.faultline.harness.Client;
 import dev.faultline.workloads.txn.MicroOperation;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,7 @@ record KeyValueTable(String definition, String select, String upsert, @Nullable 
           null);
 
   @Override
-  public Object run(SqlSession session, Client.Invocation op)
-      throws SQLException, InterruptedException {
+  public Client.Result run(SqlSession session, Client.Invocation op) throws Exception {
     List<MicroOperation> done = new ArrayList<>();
     for (MicroOperation step : MicroOperation.fromJson(op.value())) {
       if (step.isRead()) {
@@ -45,6 +43,6 @@ record KeyValueTable(String definition, String select, String upsert, @Nullable 
         done.add(step);
       }
     }
-    return MicroOperation.toJson(done);
+    return new Client.Result.Ok(MicroOperation.toJson(done));
   }
 }

@@ -21,7 +21,9 @@ final class SqlSession implements Client.Session {
    * The errors that prove that a transaction was aborted, by the PostgreSQL 15 manual: {@code
    * serialization_failure} and {@code deadlock_detected} (13.5, Serialization Failure Handling;
    * appendix A, class 40, Transaction Rollback), and {@code check_violation} (5.4, Constraints),
-   * which a statement raises before any commit is sent. Any other error leaves the outcome unknown.
+   * which a statement raises before any commit is sent. CockroachDB and YugabyteDB report a read
+   * that must restart for clock uncertainty as 40001 too. Any other error leaves the outcome
+   * unknown, also 40003 of the same class, their ambiguous result.
    */
   static final Set<String> ABORTED = Set.of("SQLSTATE 40001", "SQLSTATE 40P01", "SQLSTATE 23514");
 
@@ -29,8 +31,7 @@ final class SqlSession implements Client.Session {
   @FunctionalInterface
   interface Body {
     /** Returns the result that the operation has if the commit succeeds. */
-    @Nullable Object run(SqlSession session, Client.Invocation op)
-        throws SQLException, InterruptedException;
+    Client.Result run(SqlSession session, Client.Invocation op) throws Exception;
   }
 
   private final Connection connection;
@@ -52,11 +53,11 @@ final class SqlSession implements Client.Session {
   }
 
   @Override
-  public Client.Result invoke(Client.Invocation op) throws SQLException, InterruptedException {
+  public Client.Result invoke(Client.Invocation op) throws Exception {
     try {
-      Object result = body.run(this, op);
+      Client.Result result = body.run(this, op);
       connection.commit();
-      return new Client.Result.Ok(result);
+      return result;
     } catch (SQLException e) {
       String state = "SQLSTATE " + e.getSQLState();
       String reason = state + ": " + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
@@ -88,13 +89,13 @@ final class SqlSession implements Client.Session {
 
   /**
    * Changes rows after the think time, in which others may change what this transaction has read.
+   * Returns how many.
    */
-  void update(String sql, @Nullable Object... parameters)
-      throws SQLException, InterruptedException {
+  int update(String sql, @Nullable Object... parameters) throws SQLException, InterruptedException {
     TimeUnit.NANOSECONDS.sleep(thinkTime.toNanos());
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       bind(statement, parameters);
-      statement.executeUpdate();
+      return statement.executeUpdate();
     }
   }
 

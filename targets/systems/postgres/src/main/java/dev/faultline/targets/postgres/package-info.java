@@ -1,6 +1,6 @@
 /**
- * PostgreSQL in a container, with transactions by JDBC. Start with {@link
- * dev.faultline.targets.postgres.PostgresTarget}.
+ * PostgreSQL, CockroachDB and YugabyteDB in containers, with transactions by JDBC. Start with
+ * {@link dev.faultline.targets.postgres.PostgresTarget}.
  */
 @NullMarked
 package dev.faultline.targets.postgres;

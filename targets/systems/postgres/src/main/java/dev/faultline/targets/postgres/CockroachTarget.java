@@ -1,0 +1,60 @@
+package dev.faultline.targets.postgres;
+
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.servers.Servers;
+import dev.faultline.harness.servers.Servers.Server;
+import dev.faultline.spec.Claim;
+import java.util.List;
+
+/** CockroachDB, as its documentation describes it. This adapter has never been run against it. */
+public final class CockroachTarget extends DistributedSqlTarget {
+  /** The cluster has to be initialized once, while its servers wait for that. */
+  private static final String INIT =
+      """
+      until [ -e /tmp/initialized ]; do
+        sleep 1
+        /cockroach/cockroach init --insecure --host=%s && touch /tmp/initialized
+      done &
+      """;
+
+  private static final String START =
+      """
+      exec /cockroach/cockroach start --insecure --store="$DATA/store" --sql-addr=":$PORT" \
+      --listen-addr=:%d --advertise-addr=%s --join=%s --max-offset=%dms
+      """;
+
+  public CockroachTarget() {
+    super(
+        "cockroachdb",
+        "CockroachDB from its published image; never run so far",
+        "cockroachdb/cockroach:v24.3.5",
+        new Database("defaultdb", "root"),
+        SqlIsolation.SERIALIZABLE);
+  }
+
+  @Override
+  public List<Claim> claims() {
+    String page = "CockroachDB docs, Operational FAQs, clock synchronization: ";
+    // A server ends itself when its clock is too far off, so no-crash is not claimed under clocks.
+    return concat(
+        claimsBy(
+            concat(FAULTS, List.of("clock")),
+            page + "transactions are serializable whatever the clock skew",
+            page
+                + "reads are not stale, and a key is linearizable, while clocks are within the maximum offset"),
+        List.of(noCrash()));
+  }
+
+  @Override
+  public Deployment deployment(Setup setup) {
+    Servers servers = Servers.of(setup, "r", 3, setup.option("image")).peers(26357);
+    String all = servers.joined(",", Server::at);
+    return running(
+        setup,
+        servers,
+        server ->
+            (server.number() == 1 ? INIT.formatted(server.at()) : "")
+                + START.formatted(server.port(), server.at(), all, maxOffsetMillis(setup)));
+  }
+}
