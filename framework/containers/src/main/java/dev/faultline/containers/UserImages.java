@@ -133,7 +133,7 @@ final class UserImages {
 
   private static EnvironmentException missing(String image, String why) {
     return new EnvironmentException(
-        "containers: this machine has no image %s, and its registry gives none (%s); build it with 'docker build -t %s .', or check the name"
+        "containers: this machine has no image %s, and its registry gives none (%s); build it with 'docker build -t %s .', load a saved copy with 'docker load', or check the name"
             .formatted(image, why, image));
   }
 

@@ -163,6 +163,9 @@ final class ClientFaultMix {
           case "stop" -> new Fault.Stop(id, from, lasting, node);
           case "kill.lose-unsynced" -> new Fault.Kill(id, from, lasting, node, Unsynced.LOSE);
           case "kill.wipe" -> new Fault.Kill(id, from, lasting, node, Unsynced.WIPE);
+          case "admin.transfer" -> new Fault.Admin(id, from, lasting, "$leader", "transfer");
+          case "admin.remove", "admin.replace" ->
+              new Fault.Admin(id, from, lasting, node, kind.substring("admin.".length()));
           case "disk.stall", "disk.full", "disk.slow" ->
               new Fault.Disk(id, from, lasting, node, FaultSizes.trouble(kind, unit, random));
           case "partition" -> {

@@ -51,6 +51,14 @@ final class ClientFaultMixTest {
   }
 
   @Test
+  void aTransferHitsTheLeaderAndARemovalAnyNode() {
+    assertThat(plan(3, List.of("admin.transfer", "admin.remove"), 1, "serve"))
+        .map(Fault.Admin.class::cast)
+        .map(fault -> fault.action() + " " + fault.node().replaceAll("[123]", ""))
+        .containsOnly("transfer $leader", "remove n");
+  }
+
+  @Test
   void nodesThatKnowEachOtherAreCutOffFromEachOtherAndFromClients() {
     for (long seed = 0; seed < 20; seed++) {
       List<Fault> faults = plan(3, List.of("partition"), seed, "serve", "{peers}");
