@@ -1,0 +1,4 @@
+@NullMarked
+package dev.faultline.targets.kubernetes;
+
+import org.jspecify.annotations.NullMarked;
