@@ -94,6 +94,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <pulsar.version>4.2.4</pulsar.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -190,6 +191,22 @@
         <version>${jnats.version}</version>
         <exclusions>
           <!-- Only for authentication by NKeys. -->
+          <exclusion>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pulsar</groupId>
+        <artifactId>pulsar-client</artifactId>
+        <version>${pulsar.version}</version>
+        <exclusions>
+          <!-- Only for encrypted messages. -->
+          <exclusion>
+            <groupId>org.apache.pulsar</groupId>
+            <artifactId>bouncy-castle-bc</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>org.bouncycastle</groupId>
             <artifactId>*</artifactId>

@@ -1,0 +1,101 @@
+package dev.faultline.targets.pulsar;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.servers.Servers;
+import dev.faultline.harness.servers.SystemTarget;
+import dev.faultline.spec.Claim;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Apache Pulsar. A producer sends unconfirmed messages again when it reconnects, so a topic has
+ * each message once only if the broker deduplicates.
+ */
+public final class PulsarTarget extends SystemTarget {
+  static final int PORT = 6650;
+  private static final String DEDUP = "deduplication";
+  private static final String KEPT = "Pulsar docs, architecture: persistent storage";
+  private static final String ONCE = "Pulsar docs, message deduplication: persisted only once";
+  private static final String ORDERED = "Pulsar docs, messaging: exclusive subscriptions";
+
+  public PulsarTarget() {
+    super("pulsar", "Apache Pulsar, a message broker", "Segmented Log", "Idempotent Receiver");
+    selects("$owner", "owner");
+    offers("append-log", setup -> client(context -> new Logs(Brokers.connect(context))));
+    offers("queue", setup -> client(context -> new Queues(Brokers.connect(context))));
+  }
+
+  private static Client client(Client.Opener opener) {
+    Set<String> unsent = Set.of(Topics.NOT_SENT);
+    return Client.Blocking.inHarness(opener)
+        .failing(Map.of("append", unsent, "enqueue", unsent, "dequeue", Set.of(Queues.NOT_TAKEN)));
+  }
+
+  @Override
+  public List<Option> options() {
+    String summary = "whether brokers drop a message that its producer has sent before";
+    return List.of(version("4.2.4"), new Option(DEDUP, "true", List.of("true", "false"), summary));
+  }
+
+  @Override
+  public List<Claim> claims() {
+    List<Claim> claims = new ArrayList<>();
+    for (String rule : List.of("no-lost-append", "agreement", "order", "no-phantom", "no-hole")) {
+      claims.add(claim("log." + rule, FAULTS, Map.of(), KEPT));
+    }
+    claims.add(claim("log.no-duplicate", DEDUP, "true", ONCE));
+    for (String rule : List.of("no-lost", "no-phantom", "no-false-empty")) {
+      claims.add(claim("queue." + rule, FAULTS, Map.of(), KEPT));
+    }
+    // Delivery is at least once: after a fault, a consumer may get an old message again.
+    for (String rule : List.of("no-duplicate", "fifo")) {
+      claims.add(claim("queue." + rule, List.of(), Map.of(), ORDERED));
+    }
+    claims.add(noCrash());
+    return claims;
+  }
+
+  @Override
+  public Deployment deployment(Setup setup) {
+    if (setup.nodes() > 1) {
+      throw new IllegalArgumentException(
+          "--nodes %d: pulsar is one standalone server; leave it out".formatted(setup.nodes()));
+    }
+    String setting = "brokerDeduplicationEnabled=" + setup.option(DEDUP);
+    return Servers.of(setup, "b", 1, image(setup))
+        .clients(PORT)
+        .command(server -> List.of("./standalone", setting))
+        .ready("messaging service is ready")
+        .event("owner", "Created topic persistent://public/default/(?<topic>\\w+)")
+        .storing("/var/lib/pulsar")
+        .preloaded()
+        .within(Duration.ofMinutes(4));
+  }
+
+  /** A broker takes connections before it can store a message. */
+  @Override
+  public List<Question> readiness(String clientInterface, Setup setup) {
+    return List.of(new Question(clientInterface.equals("queue") ? "enqueue" : "append", "up", 0L));
+  }
+
+  @Override
+  public byte @Nullable [] probe(int port, int bytes) {
+    return port == PORT ? Brokers.handshake(bytes) : null;
+  }
+
+  @Override
+  public boolean disturbsClients() {
+    return true;
+  }
+
+  @Override
+  public Timing timing(Setup setup) {
+    return new Timing(Duration.ofSeconds(3), Duration.ofMinutes(2));
+  }
+}

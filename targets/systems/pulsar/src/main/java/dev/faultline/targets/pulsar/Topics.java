@@ -1,0 +1,60 @@
+package dev.faultline.targets.pulsar;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.Client.UndoneException;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.pulsar.client.api.Message;
+import org.apache.pulsar.client.api.MessageId;
+import org.apache.pulsar.client.api.Producer;
+import org.apache.pulsar.client.api.PulsarClient;
+import org.apache.pulsar.client.api.PulsarClientException;
+
+/** A session with a topic for each key, whose messages are text. */
+abstract class Topics implements Client.Session {
+  /** No producer came about. After any later error, the message may have been stored. */
+  static final String NOT_SENT = "not sent: ";
+
+  /** The longest wait for an answer, except for the receipt of a message. */
+  static final int WAIT_MILLIS = 4_000;
+
+  final PulsarClient client;
+  private final Map<String, Producer<byte[]>> producers = new HashMap<>();
+
+  Topics(PulsarClient client) {
+    this.client = client;
+  }
+
+  /** Has no send timeout, as Pulsar advises for deduplication; the operation's deadline ends it. */
+  final Producer<byte[]> producer(String topic) throws UndoneException {
+    Producer<byte[]> producer = producers.get(topic);
+    if (producer == null) {
+      try {
+        var builder = client.newProducer().topic(topic).enableBatching(false);
+        producer = builder.sendTimeout(0, TimeUnit.SECONDS).create();
+      } catch (PulsarClientException e) {
+        throw new UndoneException(NOT_SENT + e.getClass().getSimpleName());
+      }
+      producers.put(topic, producer);
+    }
+    return producer;
+  }
+
+  final MessageId send(String topic, Client.Invocation op) throws IOException {
+    return producer(topic).send(String.valueOf(op.value()).getBytes(UTF_8));
+  }
+
+  static String text(Message<byte[]> message) {
+    return new String(message.getData(), UTF_8);
+  }
+
+  /** Does not wait for the broker, which may be unreachable. */
+  @Override
+  public final void close() throws PulsarClientException {
+    client.shutdown();
+  }
+}
