@@ -1,0 +1,113 @@
+package dev.faultline.harness.servers;
+
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Keeps a client on its own links where servers advertise their addresses and the client's library
+ * cannot translate them. The relay has a loopback port for each node. It forwards requests as they
+ * are, and lets the adapter replace the advertised addresses in responses with these ports.
+ */
+public final class Relay implements Closeable {
+  /** Where its ports are. */
+  public static final String HOST = "127.0.0.1";
+
+  private static final int CONNECT_MILLIS = 5_000;
+
+  /** Knows the protocol's responses. */
+  public interface Translator {
+    /**
+     * Reads one response, and returns what the client gets in its place.
+     *
+     * @param ports the relay's port for each node
+     * @throws IOException at the end of the stream
+     */
+    byte[] next(DataInputStream responses, Map<String, Integer> ports) throws IOException;
+  }
+
+  private final Map<String, Integer> ports = new LinkedHashMap<>();
+  private final Set<Closeable> sockets = ConcurrentHashMap.newKeySet();
+  private final Translator translator;
+
+  /** Starts to listen for connections to these nodes. */
+  public Relay(Map<String, InetSocketAddress> endpoints, Translator translator) throws IOException {
+    this.translator = translator;
+    Map<ServerSocket, InetSocketAddress> listeners = new LinkedHashMap<>();
+    try {
+      for (Map.Entry<String, InetSocketAddress> node : endpoints.entrySet()) {
+        ServerSocket listener = new ServerSocket(0, 0, InetAddress.getAllByName(HOST)[0]);
+        sockets.add(listener);
+        ports.put(node.getKey(), listener.getLocalPort());
+        listeners.put(listener, node.getValue());
+      }
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+    listeners.forEach((listener, node) -> Thread.ofVirtual().start(() -> accept(listener, node)));
+  }
+
+  /** The port for each node. */
+  public Map<String, Integer> ports() {
+    return Collections.unmodifiableMap(ports);
+  }
+
+  private void accept(ServerSocket listener, InetSocketAddress node) {
+    try (listener) {
+      while (true) {
+        Socket client = listener.accept();
+        sockets.add(client);
+        Thread.ofVirtual().start(() -> forwardRequests(client, node));
+      }
+    } catch (IOException closed) {
+      // The relay has ended.
+    }
+  }
+
+  private void forwardRequests(Socket client, InetSocketAddress node) {
+    try (client;
+        Socket server = new Socket(Proxy.NO_PROXY)) {
+      client.setTcpNoDelay(true);
+      server.setTcpNoDelay(true);
+      server.connect(node, CONNECT_MILLIS);
+      Thread.ofVirtual().start(() -> forwardResponses(server, client));
+      client.getInputStream().transferTo(server.getOutputStream());
+    } catch (IOException broken) {
+      // Both ends see their connection closed.
+    } finally {
+      sockets.remove(client);
+    }
+  }
+
+  private void forwardResponses(Socket server, Socket client) {
+    try (client;
+        DataInputStream in =
+            new DataInputStream(new BufferedInputStream(server.getInputStream()))) {
+      while (true) {
+        client.getOutputStream().write(translator.next(in, ports()));
+      }
+    } catch (IOException ended) {
+      // Both ends see their connection closed.
+    }
+  }
+
+  /** Closes its ports and connections. */
+  @Override
+  public void close() throws IOException {
+    for (Closeable socket : sockets) {
+      socket.close();
+    }
+  }
+}
