@@ -1,0 +1,100 @@
+package dev.faultline.targets.kafka;
+
+import dev.faultline.harness.Client.Context;
+import dev.faultline.harness.Client.Invocation;
+import dev.faultline.harness.Client.Result;
+import dev.faultline.harness.Client.Session;
+import dev.faultline.harness.Client.UndoneException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** A log is partition 0 of the topic with its name. The other workloads build on this session. */
+class Logs implements Session {
+  /** The producer knows no partitions of the topic, and was not given the record. */
+  static final String NOT_SENT = "not sent";
+
+  /** The only attempt reached a broker that does not lead the partition. */
+  static final String NOT_LEADER = "not leader";
+
+  final Clients clients;
+  final Producer<Long, Long> producer;
+  final Consumer<Long, Long> reader;
+  private final boolean acksAll;
+
+  /** With {@code acks=all} the producer is idempotent, and its retries are under test. */
+  Logs(Context context) throws IOException {
+    acksAll = "all".equals(context.options().get("acks"));
+    clients = new Clients(context);
+    producer = clients.producer(acksAll ? Map.of() : Map.of("acks", "1", "retries", 0));
+    reader = clients.consumer(Map.of("isolation.level", "read_committed"));
+  }
+
+  /** Returns when the cluster has created a topic and acknowledged a record. */
+  static void warmUp(Context context) throws Exception {
+    try (Logs logs = new Logs(context)) {
+      logs.append("warm-up", 0, 0L);
+    }
+  }
+
+  @Override
+  public Result invoke(Invocation op) throws Exception {
+    String topic = String.valueOf(op.key());
+    Long value = (Long) op.value();
+    return new Result.Ok(op.f().equals("read") ? read(topic, value) : append(topic, 0, value));
+  }
+
+  /** Returns the record's offset. */
+  final long append(String topic, int partition, @Nullable Long value) throws Exception {
+    try {
+      producer.partitionsFor(topic);
+      return producer.send(new ProducerRecord<>(topic, partition, null, value)).get().offset();
+    } catch (TimeoutException noMetadata) {
+      throw new UndoneException(NOT_SENT);
+    } catch (ExecutionException e) {
+      throw refused(e, acksAll) ? new UndoneException(NOT_LEADER) : e;
+    }
+  }
+
+  /**
+   * Whether a record that was sent is certainly not in the log. With {@code acks=all} no error
+   * proves that: an earlier attempt may have been written, and a leader may be deposed while it
+   * waits for its followers.
+   */
+  static boolean refused(ExecutionException error, boolean acksAll) {
+    return !acksAll && error.getCause() instanceof NotLeaderOrFollowerException;
+  }
+
+  /**
+   * Pairs of offset and value. If the end is not reached, the operation's deadline interrupts this.
+   *
+   * @param from null for a final read, which has every committed record
+   */
+  final List<List<Long>> read(String topic, @Nullable Long from) {
+    TopicPartition log = new TopicPartition(topic, 0);
+    reader.assign(Set.of(log));
+    reader.seek(log, from == null ? 0 : from);
+    var ends = from == null ? clients.confirmedEnds(Set.of(log)) : reader.endOffsets(Set.of(log));
+    List<List<Long>> records = new ArrayList<>();
+    while (reader.position(log) < Objects.requireNonNull(ends.get(log))) {
+      reader.poll(Clients.POLL).forEach(one -> records.add(List.of(one.offset(), one.value())));
+    }
+    return records;
+  }
+
+  @Override
+  public final void close() throws IOException {
+    clients.close();
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Apache Kafka in containers, with its Java client. Start with {@link
+ * dev.faultline.targets.kafka.KafkaTarget}.
+ */
+@NullMarked
+package dev.faultline.targets.kafka;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.faultline.targets.kafka;
+
+import org.jspecify.annotations.NullMarked;
