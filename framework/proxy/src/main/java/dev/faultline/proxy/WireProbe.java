@@ -214,7 +214,7 @@ public final class WireProbe {
       sent = request.length;
       InputStream in = socket.getInputStream();
       socket.setSoTimeout(millis(within, start));
-      return in.read() < 0
+      return !Greeting.awaitAnswer(in)
           ? new Exchange("closed", -1, sent)
           : new Exchange(null, System.nanoTime() - start, sent);
     } catch (ConnectException e) {
