@@ -1,0 +1,4 @@
+@NullMarked
+package dev.faultline.targets.nats;
+
+import org.jspecify.annotations.NullMarked;
