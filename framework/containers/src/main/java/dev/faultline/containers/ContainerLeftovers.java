@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
+import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.Reaper;
 import dev.faultline.harness.reaper.Processes;
 import java.io.IOException;
@@ -59,6 +60,19 @@ public final class ContainerLeftovers implements Reaper.OrphanCleaner {
       pause();
     }
     return removed;
+  }
+
+  /** Refuses the name of a run that is under way: each run would remove the other's containers. */
+  static void requireUnused(String runId) {
+    DockerClient client = Engine.connect().client();
+    for (Container other :
+        client.listContainersCmd().withLabelFilter(Map.of(Labels.RUN, runId)).exec()) {
+      if (orphanOf(other.getLabels(), Instant.ofEpochSecond(other.getCreated()), "") == null) {
+        throw new EnvironmentException(
+            "containers: a run named '%s' is under way; wait for it, or let --out end in another name"
+                .formatted(runId));
+      }
+    }
   }
 
   /** Lets every paused container of the run go on. */

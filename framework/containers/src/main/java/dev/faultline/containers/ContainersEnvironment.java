@@ -221,6 +221,7 @@ public final class ContainersEnvironment implements Environment {
         throw new EnvironmentException("containers: " + image.detail());
       }
     }
+    ContainerLeftovers.requireUnused(request.runId());
     return new ContainerCluster(UserImages.reachable(request));
   }
 }

@@ -41,6 +41,8 @@ class KitInContainersTest {
           new ContainerCluster(FakeTarget.request(run, directory, seen, reaper));
       try {
         get(cluster.start());
+        assertThatThrownBy(() -> ContainerLeftovers.requireUnused(run))
+            .hasMessageContaining("is under way");
         exchanges(cluster);
         cannotGoRoundTheProxy(cluster);
         cutsOneWay(cluster);
@@ -53,6 +55,7 @@ class KitInContainersTest {
       } finally {
         assertThat(get(cluster.close())).as("what could not be removed").isEmpty();
       }
+      ContainerLeftovers.requireUnused(run);
       assertThat(new ContainerLeftovers().find()).noneMatch(line -> line.contains(run));
       assertThat(Files.readString(directory.resolve("n1/node.log"))).contains("asked to die");
     }
