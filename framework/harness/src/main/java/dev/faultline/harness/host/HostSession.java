@@ -2,6 +2,7 @@ package dev.faultline.harness.host;
 
 import dev.faultline.harness.Client;
 import dev.faultline.harness.Client.Result;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,6 +17,7 @@ final class HostSession {
   private final Callable<Client.Session> opener;
   private final ExecutorService thread;
   private Client.@Nullable Session session;
+  private volatile @Nullable Thread closing;
 
   HostSession(String client, Callable<Client.Session> opener) {
     this.opener = opener;
@@ -61,7 +63,15 @@ final class HostSession {
         task.answer().accept(new Result.Info("its session was given up before it began"));
       }
     }
-    Thread.ofVirtual().start(this::closeWhenIdle);
+    closing = Thread.ofVirtual().start(this::closeWhenIdle);
+  }
+
+  /** Waits at most so long until a session that was given up is closed. */
+  void awaitClosed(Duration within) throws InterruptedException {
+    Thread closer = closing;
+    if (closer != null) {
+      boolean unused = closer.join(within);
+    }
   }
 
   private Result carryOut(Client.Invocation op) {

@@ -9,6 +9,7 @@ import dev.faultline.harness.Setup;
 import dev.faultline.harness.Target;
 import dev.faultline.harness.VirtualTime;
 import dev.faultline.harness.WholeFile;
+import dev.faultline.harness.host.SessionPort;
 import dev.faultline.harness.plan.DefectPlans;
 import dev.faultline.harness.plan.Planner;
 import dev.faultline.harness.plan.Timeouts;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One run in real time: files, cluster, loop and reaper, each stopped again however it ends. */
 final class RealTimeRun {
+  private static final Duration CLOSE_CLIENTS = Duration.ofSeconds(5);
   private static final Duration CLOSE = Duration.ofSeconds(60);
   private static final Duration SLACK = Duration.ofSeconds(30);
 
@@ -105,6 +107,7 @@ final class RealTimeRun {
       scheduler.afterTurn(recorder::turn);
       Cluster cluster = resolved.environment().cluster(request(conductor, reaper, nodeDir));
       teardown.with("the cluster", () -> close(cluster));
+      teardown.with("the clients", () -> SessionPort.closeAll(conductor.sessions(), CLOSE_CLIENTS));
       ended = conductor::endEarly;
       RunSpec ran = conduct(scheduler, conductor, cluster);
       manner.beforeStop().look(ran, cluster.places());

@@ -7,6 +7,7 @@ import dev.faultline.harness.Scheduler;
 import dev.faultline.harness.Target;
 import dev.faultline.harness.Workload;
 import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.host.SessionPort;
 import dev.faultline.harness.nemesis.Nemesis;
 import dev.faultline.harness.plan.Finish;
 import dev.faultline.harness.plan.ScriptedWorkload;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,7 @@ final class RunPhases implements Environment.NodeEvents {
   private long renewed;
   private boolean over;
   private final Latencies latencies = new Latencies();
+  private final List<SessionPort> sessions = new CopyOnWriteArrayList<>();
   private @Nullable Nemesis nemesis;
   private @Nullable ClientDriver drive;
   private Duration lastsLonger = Duration.ZERO;
@@ -177,8 +180,11 @@ final class RunPhases implements Environment.NodeEvents {
     this.drive = drive;
     for (Workload.ClientSpec spec : clients) {
       Client.Events events = (name, facts) -> event(spec.id(), 1, 0, name, facts);
-      drive.add(
-          spec, CallLog.around(spec.id(), Ports.open(client, cluster, spec, plan.setup(), events)));
+      Cluster.Host port = Ports.open(client, cluster, spec, plan.setup(), events);
+      if (port instanceof SessionPort session) {
+        sessions.add(session);
+      }
+      drive.add(spec, CallLog.around(spec.id(), port));
     }
     begin.run();
     recorder.begin();
@@ -254,6 +260,11 @@ final class RunPhases implements Environment.NodeEvents {
   private Finish core(Finish of) {
     boolean changed = faults.faults().stream().anyMatch(fault -> fault instanceof Fault.Admin);
     return changed ? new Finish(plan.members().keySet(), of.promise(), of.workload()) : of;
+  }
+
+  /** The clients that run inside the harness; may be called from any thread. */
+  List<SessionPort> sessions() {
+    return List.copyOf(sessions);
   }
 
   /** From here on the clients choose anew, and no more faults begin. */
