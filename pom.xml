@@ -75,6 +75,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <cassandra-driver.version>4.19.0</cassandra-driver.version>
     <curator.version>5.7.0</curator.version>
     <edn.version>0.7.1</edn.version>
     <errorprone.version>2.52.0</errorprone.version>
@@ -238,6 +239,25 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.cassandra</groupId>
+        <artifactId>java-driver-core-shaded</artifactId>
+        <version>${cassandra-driver.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.github.jnr</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.dropwizard.metrics</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.hdrhistogram</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>redis.clients</groupId>

@@ -22,6 +22,10 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.cassandra</groupId>
+      <artifactId>java-driver-core-shaded</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>faultline-junit</artifactId>
       <version>${project.version}</version>

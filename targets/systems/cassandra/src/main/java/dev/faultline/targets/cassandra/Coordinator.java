@@ -1,0 +1,69 @@
+package dev.faultline.targets.cassandra;
+
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.NoNodeAvailableException;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
+import dev.faultline.harness.Client.Context;
+import dev.faultline.harness.Client.Session;
+import dev.faultline.harness.Client.UndoneException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A client's session with the node that coordinates its statements, and what errors mean. */
+abstract class Coordinator implements Session {
+  /** The coordinator knew of too few live replicas, and did not try (UnavailableException). */
+  static final String UNAVAILABLE = "unavailable";
+
+  /** The driver had no connection to try (NoNodeAvailableException). */
+  static final String NOT_SENT = "not sent";
+
+  /** Whether the run asks for lightweight transactions. */
+  final boolean serial;
+
+  private final CqlSession session;
+
+  Coordinator(Context context) {
+    serial = CassandraTarget.SERIAL.equals(context.options().get(CassandraTarget.CONSISTENCY));
+    session = Driver.connect(context.server());
+  }
+
+  /** The first column of each row, read at SERIAL with Paxos, and else at QUORUM. */
+  final List<Long> select(boolean paxos, String cql, String name) throws Exception {
+    var level = paxos ? ConsistencyLevel.SERIAL : ConsistencyLevel.QUORUM;
+    var statement = SimpleStatement.newInstance(cql, name).setConsistencyLevel(level);
+    return execute(paxos, statement).map(row -> row.getLong(0)).all();
+  }
+
+  /** Writes at QUORUM; with Paxos the statement has a condition. Returns whether it was applied. */
+  final boolean update(boolean paxos, String cql, @Nullable Object... values) throws Exception {
+    return execute(paxos, SimpleStatement.newInstance(cql, values)).wasApplied();
+  }
+
+  private ResultSet execute(boolean paxos, SimpleStatement statement) throws Exception {
+    try {
+      return session.execute(statement);
+    } catch (DriverException e) {
+      throw classify(e, paxos);
+    }
+  }
+
+  /**
+   * An {@link UndoneException} if the statement certainly had no effect, else the error itself. A
+   * transaction that lacks replicas at a level other than SERIAL may be past its Paxos round.
+   */
+  static Exception classify(DriverException error, boolean paxos) {
+    if (error instanceof UnavailableException e && e.getConsistencyLevel().isSerial() == paxos) {
+      return new UndoneException(UNAVAILABLE);
+    }
+    return error instanceof NoNodeAvailableException ? new UndoneException(NOT_SENT) : error;
+  }
+
+  @Override
+  public final void close() {
+    session.close();
+  }
+}
