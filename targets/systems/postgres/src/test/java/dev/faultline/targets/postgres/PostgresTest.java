@@ -2,14 +2,15 @@ package dev.faultline.targets.postgres;
 
 import dev.faultline.junit.SystemRun;
 import java.io.IOException;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** PostgreSQL end to end, all runs at once since they mostly wait. */
+/** PostgreSQL end to end, with the workloads that the file {@code cases} does not cover. */
 class PostgresTest {
   @BeforeAll
   static void needsContainers() throws IOException, InterruptedException {
-    SystemRun.needsContainers();
+    SystemRun.needs("postgres");
   }
 
   private static SystemRun run(String workload, String isolation) {
@@ -19,7 +20,7 @@ class PostgresTest {
   }
 
   @Test
-  void onlySerializableIsFreeOfLostUpdatesAndWriteSkew() {
+  void transactionsStaySerializableUnderFaults() {
     String faults =
         """
         {"faults": [
@@ -27,16 +28,32 @@ class PostgresTest {
            "from": {"at": "500ms"}, "for": "2s"},
           {"id": "f2", "do": "kill", "node": "p1", "from": {"at": "4s"}, "for": "500ms"}]}
         """;
-    SystemRun.atOnce(
-        () ->
-            run("txn-rw-register", "read-committed")
-                .with("level", "cursor-stability")
-                .with("keys", "2")
-                .breaksInTime("lost-update", "isolation"),
-        () ->
-            run("write-skew", "repeatable-read")
-                .with("level", "serializable")
-                .breaksInTime("write-skew", "isolation"),
-        () -> run("txn-list-append", "serializable").plan(faults).lasting(6).holds("serializable"));
+    run("txn-list-append", "serializable").plan(faults).lasting(6).holds("serializable");
+  }
+
+  @Test
+  void readCommittedLosesUpdates() {
+    run("txn-rw-register", "read-committed")
+        .with("level", "cursor-stability")
+        .with("keys", "2")
+        .breaksInTime("lost-update", "isolation");
+  }
+
+  @Test
+  void registersStayLinearizableThroughASynchronousFailover() throws IOException {
+    run("register", "serializable")
+        .nodes(3)
+        .planned("docs/plans/postgres-failover.json")
+        .lasting(17)
+        .holds("failover");
+  }
+
+  @Test
+  void theBankKeepsItsTotalThroughAPowerFailure() throws IOException {
+    Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "a disk needs root");
+    run("bank", "serializable")
+        .planned("docs/plans/postgres-power-failure.json")
+        .lasting(6)
+        .holds("power-failure");
   }
 }

@@ -31,22 +31,25 @@ class SqlSessionTest {
                 });
     try (SqlSession session =
         new SqlSession(
-            connection, SqlIsolation.SERIALIZABLE, Duration.ZERO, (sql, op) -> List.of())) {
+            connection,
+            SqlIsolation.SERIALIZABLE,
+            Duration.ZERO,
+            (sql, op) -> new Client.Result.Ok(null))) {
       return session.invoke(new Client.Invocation("c1", "p1", "txn", null, List.of()));
     }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"40001", "40P01"})
+  @ValueSource(strings = {"40001", "40P01", "23514"})
   void anAbortIsAFailureAndIsRolledBack(String state) throws Exception {
     assertThat(commitFailingWith(state))
         .isEqualTo(new Client.Result.Fail("SQLSTATE " + state + ": ERROR: no"));
     assertThat(calls).endsWith("commit", "rollback", "close");
   }
 
-  /** Completion unknown, a broken connection, a shutdown, an I/O error. */
+  /** Completion unknown, a broken connection, a shutdown, an I/O error, an internal error. */
   @ParameterizedTest
-  @ValueSource(strings = {"40003", "08006", "57P01", "58030"})
+  @ValueSource(strings = {"40003", "08006", "57P01", "58030", "XX000"})
   void anyOtherErrorLeavesTheOutcomeUnknown(String state) throws Exception {
     assertThat(commitFailingWith(state)).isInstanceOf(Client.Result.Info.class);
   }
