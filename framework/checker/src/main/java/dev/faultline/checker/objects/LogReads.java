@@ -8,7 +8,9 @@ import dev.faultline.history.Operation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,12 +87,19 @@ final class LogReads {
               "two-offsets",
               "%s is at offset %d and at offset %d."
                   .formatted(OperationValues.json(e.value()), before, e.offset()),
-              first,
-              op);
+              Stream.concat(appendOf(e, ops), Stream.of(first, op).distinct())
+                  .toArray(Operation[]::new));
         }
       }
     }
     return new Verdict.Valid(examined);
+  }
+
+  private static Stream<Operation> appendOf(LogEntry entry, List<Operation> ops) {
+    return ops.stream()
+        .filter(op -> op.f().equals("append") && !OperationValues.failed(op))
+        .filter(op -> Objects.equals(OperationValues.plain(op.input()), entry.value()))
+        .limit(1);
   }
 
   private static Verdict holes(List<Operation> ops) {

@@ -8,6 +8,7 @@ import static dev.faultline.checker.objects.Histories.info;
 import static dev.faultline.checker.objects.Histories.invoke;
 import static dev.faultline.checker.objects.Histories.ok;
 import static dev.faultline.checker.objects.Histories.returns;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +76,15 @@ final class LogTest {
     valid(DUPLICATE, 4, APPENDS + read(0, "[[0,11],[1,12]]") + read(0, "[[0,11],[1,12]]"));
     invalid(DUPLICATE, "two-offsets", read(0, "[[0,11],[1,12],[2,11]]"));
     invalid(DUPLICATE, "two-offsets", read(0, "[[0,11]]") + read(1, "[[1,11]]"));
+  }
+
+  @Test
+  void theWitnessOfADuplicateHasItsAppendAndEachReadOnce() {
+    String history = APPENDS + read(0, "[[0,11],[1,12],[2,12]]");
+    assertThat(invalid(DUPLICATE, "two-offsets", history).steps())
+        .satisfiesExactly(
+            step -> assertThat(step.text()).contains("append", "12"),
+            step -> assertThat(step.text()).contains("read"));
   }
 
   @Test
