@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PulsarTarget extends SystemTarget {
   static final int PORT = 6650;
+  static final String DATA = "/var/lib/pulsar";
+  private static final Duration START = Duration.ofMinutes(4);
   private static final String DEDUP = "deduplication";
   private static final String KEPT = "Pulsar docs, architecture: persistent storage";
   private static final String ONCE = "Pulsar docs, message deduplication: persisted only once";
@@ -63,19 +65,17 @@ public final class PulsarTarget extends SystemTarget {
 
   @Override
   public Deployment deployment(Setup setup) {
-    if (setup.nodes() > 1) {
-      throw new IllegalArgumentException(
-          "--nodes %d: pulsar is one standalone server; leave it out".formatted(setup.nodes()));
-    }
     String setting = "brokerDeduplicationEnabled=" + setup.option(DEDUP);
-    return Servers.of(setup, "b", 1, image(setup))
-        .clients(PORT)
-        .command(server -> List.of("./standalone", setting))
-        .ready("messaging service is ready")
-        .event("owner", "Created topic persistent://public/default/(?<topic>\\w+)")
-        .storing("/var/lib/pulsar")
-        .preloaded()
-        .within(Duration.ofMinutes(4));
+    Servers brokers =
+        Servers.of(setup, "b", 1, image(setup))
+            .clients(PORT)
+            .ready("messaging service is ready")
+            .event("owner", "Created topic persistent://public/default/(?!up )(?<topic>\\w+)")
+            .storing(DATA)
+            .preloaded();
+    return setup.nodes() > 1
+        ? new Deployment(Cluster.nodes(brokers, image(setup), setting), START)
+        : brokers.command(server -> List.of("./standalone", setting)).within(START);
   }
 
   /** A broker takes connections before it can store a message. */
@@ -86,7 +86,7 @@ public final class PulsarTarget extends SystemTarget {
 
   @Override
   public byte @Nullable [] probe(int port, int bytes) {
-    return port == PORT ? Brokers.handshake(bytes) : null;
+    return port == PORT ? Brokers.handshake(bytes) : Cluster.probe(port, bytes);
   }
 
   @Override

@@ -1,0 +1,22 @@
+package dev.faultline.targets.pulsar;
+
+import dev.faultline.junit.SystemRun;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Pulsar end to end; the file {@code cases} has the runs of logs. */
+class PulsarTest {
+  @BeforeAll
+  static void needsPulsar() throws IOException, InterruptedException {
+    SystemRun.needs("pulsar");
+  }
+
+  @Test
+  void aQueueKeepsItsElementsThroughAPowerLoss() throws IOException {
+    SystemRun.of(PulsarTest.class, "pulsar", "queue")
+        .planned("docs/plans/pulsar-power-loss.json")
+        .lasting(10)
+        .holds("queue");
+  }
+}

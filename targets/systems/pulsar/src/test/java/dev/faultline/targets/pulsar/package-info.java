@@ -1,0 +1,4 @@
+@NullMarked
+package dev.faultline.targets.pulsar;
+
+import org.jspecify.annotations.NullMarked;
