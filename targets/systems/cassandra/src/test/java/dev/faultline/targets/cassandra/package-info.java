@@ -1,0 +1,4 @@
+@NullMarked
+package dev.faultline.targets.cassandra;
+
+import org.jspecify.annotations.NullMarked;
