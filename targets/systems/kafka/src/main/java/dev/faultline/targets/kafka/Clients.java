@@ -69,8 +69,8 @@ final class Clients implements AutoCloseable {
    * A member of the group that is named after its topic; a poll returns so many records at most.
    */
   Consumer<Long, Long> member(String topic, int records) {
-    Map<String, Object> own = new HashMap<>(Map.of("group.id", topic, "max.poll.records", records));
-    own.putAll(Map.of("group.protocol", "consumer", "auto.offset.reset", "earliest"));
+    var own =
+        Map.of("group.id", topic, "max.poll.records", records, "auto.offset.reset", "earliest");
     Consumer<Long, Long> member = consumer(own);
     member.subscribe(List.of(topic));
     return member;
