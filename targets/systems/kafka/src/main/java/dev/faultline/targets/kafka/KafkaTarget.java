@@ -90,7 +90,7 @@ public final class KafkaTarget extends SystemTarget {
     return nodes -> Logs.warmUp(new Context("", "k1", nodes, setup.options(), (name, facts) -> {}));
   }
 
-  /** These create the workload's topics and Kafka's internal ones, and find no records yet. */
+  /** These set off the creation of topics, and find no records yet. */
   @Override
   public List<Question> readiness(String clientInterface, Setup setup) {
     return switch (clientInterface) {

@@ -1,0 +1,25 @@
+package dev.faultline.targets.kafka;
+
+import dev.faultline.junit.SystemRun;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Consumer groups and transactions end to end; the file {@code cases} covers the logs. */
+class KafkaTest {
+  @BeforeAll
+  static void needsKafka() throws IOException, InterruptedException {
+    SystemRun.needs("kafka");
+  }
+
+  @Test
+  void groupsKeepTheirPromisesWhenMembersAndLeadersFail() throws IOException {
+    for (String workload : List.of("queue", "processing")) {
+      SystemRun.of(KafkaTest.class, "kafka", workload)
+          .planned("docs/plans/kafka-failovers.json")
+          .lasting(36)
+          .holds(workload);
+    }
+  }
+}
