@@ -163,6 +163,7 @@ public final class CoordTarget implements PatternTarget {
         new Option(
             "election", "400ms", List.of(), "shortest election timeout; the longest is twice that"),
         new Option("compact", "1s", List.of(), "interval between two compactions of watches"),
+        new Option("deletes", "0", List.of("0"), "watched keys cannot be deleted"),
         new Option(
             "read-by",
             "index",
