@@ -89,7 +89,7 @@ final class FaultWords {
       case "byzantine.lie" -> node + " lied";
       case "byzantine.replay" -> node + " sent earlier messages again";
       case "byzantine.withhold" -> node + " withheld messages";
-      case "admin.transfer" -> "the leader was told to hand over to another node";
+      case "admin.transfer" -> "leadership was moved to another node";
       case "admin.remove" -> "a node was removed from the cluster and joined it anew";
       case "admin.replace" -> "an empty node took the place of another one";
       default -> link(kind, target);

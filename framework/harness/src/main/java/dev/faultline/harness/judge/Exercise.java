@@ -92,8 +92,10 @@ final class Exercise {
             .filter(f -> !f.property().equals(NO_CRASH))
             .map(f -> f.property() + " " + f.reason())
             .toList();
-    return "nothing that was judged is claimed or expected%s; add --expect all, or choose other --faults"
-        .formatted(why.isEmpty() ? "" : " (" + String.join("; ", why) + ")");
+    return "nothing that was judged is claimed or expected%s; add --expect %s, or choose other --faults"
+        .formatted(
+            why.isEmpty() ? "" : " (" + String.join("; ", why) + ")",
+            run.expects().contains("all") ? "with the name of one" : "all");
   }
 
   private List<String> vacuous() {
