@@ -160,6 +160,9 @@ final class FaultsPage {
 
       ## Clocks of real systems
 
+      Where the clients of a real system run in hosts, as holders of locks and candidates of elections do, a written
+      plan can also make the clock of one of them wrong, such as that of `c2`.
+
       The preloaded library intercepts calls to libc, so the clock is wrong for that program only, not for the
       machine. Waits until a moment of wall time (`pthread_cond_timedwait`, timed locks, `sem_timedwait`, message
       queues, `clock_nanosleep`, `timerfd_settime`) end by the wrong clock, even if it changes during the wait. This

@@ -347,7 +347,7 @@ final class ContainerCluster implements Cluster {
   @Override
   public CompletableFuture<ClockReading> readClock(String node) {
     RunResources now = running();
-    if (now.shims().has(node) && !now.kits().containsKey(node)) {
+    if (now.shims().has(node) && !now.kits().containsKey(node) && !now.hosts().containsKey(node)) {
       return ask("clock of " + node, cluster -> Shims.read(node, cluster.member(node)));
     }
     HostDriver host = now.hosts().get(node);

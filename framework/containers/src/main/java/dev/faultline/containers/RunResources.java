@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.testcontainers.containers.Network;
 
@@ -317,6 +318,9 @@ final class RunResources {
     FixedAddressContainer box = box(client.id(), NODE_IMAGE);
     HostDriver life = new HostDriver(request, client, layout, launchFor(client.id(), box));
     hosts.put(client.id(), life);
+    if (kits.isEmpty()) { // Only the clients of real systems can have a wrong clock.
+      shims.install(client.id(), box);
+    }
     java(box, HostMain.class, 192, List.of(LAUNCH + "/" + HostDriver.FILE));
     box.withEnv("CLASSPATH", libraries + classPath);
     return member(client.id(), box, life);
@@ -383,12 +387,8 @@ final class RunResources {
     return List.copyOf(all);
   }
 
-  private interface Removing {
-    boolean gone();
-  }
-
-  private static CompletableFuture<String> removal(String what, Removing removing) {
-    return Engine.ask("remove " + what, CLOSE, () -> removing.gone() ? "" : what)
+  private static CompletableFuture<String> removal(String what, BooleanSupplier gone) {
+    return Engine.ask("remove " + what, CLOSE, () -> gone.getAsBoolean() ? "" : what)
         .exceptionally(e -> what + ": " + e.getMessage());
   }
 

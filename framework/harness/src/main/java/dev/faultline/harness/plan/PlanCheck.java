@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ final class PlanCheck {
   private final Map<String, String> selectors;
   private final Duration time;
   private final String environment;
+  private BooleanSupplier hosted = () -> false;
 
   /**
    * @param place how to name the plan in an error
@@ -59,6 +61,21 @@ final class PlanCheck {
     this.time = time;
   }
 
+  /** Says whether clients run in hosts of their own; asked only if a fault depends on it. */
+  PlanCheck hosted(BooleanSupplier whether) {
+    hosted = whether;
+    return this;
+  }
+
+  /** The hosts of a real system's clients have the preloaded library, even if no server has. */
+  private boolean hitsClockOfHost(Fault fault) {
+    return fault instanceof Fault.Clock clock
+        && clock.means() == Fault.Means.SHIM
+        && clients.contains(clock.node())
+        && deployment.nodes().stream().allMatch(n -> n.launch() instanceof Deployment.Image)
+        && hosted.getAsBoolean();
+  }
+
   /**
    * @throws EnvironmentException naming the first fault that cannot be carried out
    */
@@ -74,8 +91,9 @@ final class PlanCheck {
   }
 
   private @Nullable String problem(Fault fault) {
+    boolean ofHost = hitsClockOfHost(fault);
     for (String kind : fault.kinds()) {
-      if (!capabilities.contains(kind)) {
+      if (!ofHost && !capabilities.contains(kind)) {
         return refused(kind, environment, capabilities, refusals.get(kind));
       }
     }
@@ -91,7 +109,9 @@ final class PlanCheck {
     for (String name : names(fault)) {
       String problem = unknown(name, fault);
       for (String kind :
-          problem == null && clients.contains(name) ? fault.kinds() : List.<String>of()) {
+          problem == null && !ofHost && clients.contains(name)
+              ? fault.kinds()
+              : List.<String>of()) {
         String ofClient = ClientFaults.problem(kind);
         problem = ofClient == null ? problem : "'%s': %s".formatted(name, ofClient);
       }
@@ -217,6 +237,6 @@ final class PlanCheck {
       return "a drift of %dppm over %s is %d us, too little to be measured; make it longer or faster"
           .formatted(clock.driftPpm(), Durations.format(clock.lasting()), gained / 1_000);
     }
-    return ClockMeans.problem(clock, deployment, environment);
+    return hitsClockOfHost(clock) ? null : ClockMeans.problem(clock, deployment, environment);
   }
 }

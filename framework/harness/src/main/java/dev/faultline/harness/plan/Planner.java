@@ -1,5 +1,6 @@
 package dev.faultline.harness.plan;
 
+import dev.faultline.harness.Client;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Environment;
 import dev.faultline.harness.EnvironmentException;
@@ -117,6 +118,7 @@ public final class Planner {
             clientNames(workload, plan),
             target.selectors(workload.clientInterface().id()),
             time)
+        .hosted(() -> hosted(target, workload, setup))
         .check(faults);
     String id = id(target.id() + "-" + variant.name());
     Target.Liveness promise = Finish.promise(target, environment, workload, setup, showing != null);
@@ -239,6 +241,7 @@ public final class Planner {
             clientNames(workload, plan),
             target.selectors(workload.clientInterface().id()),
             spec.time())
+        .hosted(() -> hosted(target, workload, setup))
         .check(spec.plan());
     Workload scripted = ScriptedWorkload.of(workload, spec.script(), plan);
     Target.Liveness promise =
@@ -254,6 +257,11 @@ public final class Planner {
     } catch (IllegalArgumentException e) {
       throw new EnvironmentException(target.id() + ": " + e.getMessage(), e);
     }
+  }
+
+  private static boolean hosted(Target target, Workload workload, Setup setup) {
+    return target.client(workload.clientInterface().id(), setup) instanceof Client.Blocking client
+        && client.hosted();
   }
 
   private static Set<String> clientNames(Workload workload, Workload.Plan plan) {

@@ -115,6 +115,23 @@ final class PlanCheckTest {
     assertThat(LogAnchors.problem(plan.faults().get(1), plain)).isNull();
   }
 
+  @Test
+  void aClientOfARealSystemHasAClockOfItsOwnOnlyInAHost() {
+    var image = new Deployment.Image("image", List.of(), Map.of(), 1, List.of(), "", List.of());
+    Duration time = Duration.ofSeconds(10);
+    var servers = new Deployment(List.of(new Deployment.NodeSpec("s1", "server", image)), time);
+    String step =
+        """
+        {"faults":[{"do":"clock","node":"c1","offset":"9s","from":{"at":"1s"},"for":"1s"}]}
+        """;
+    FaultPlan plan =
+        ClockMeans.settled(FaultPlan.fromJson(JsonView.parse("p", step)), null, servers);
+    var check =
+        new PlanCheck("p", "containers", Set.of(), Map.of(), servers, Set.of("c1"), Map.of(), time);
+    assertThatThrownBy(() -> check.check(plan)).hasMessageContaining("cannot do 'clock.step'");
+    check.hosted(() -> true).check(plan);
+  }
+
   /** A real system's clock is reached by the preloaded library alone, so that need not be said. */
   @Test
   void theMeansOfAClockFaultAreWhatTheTargetBears() {
