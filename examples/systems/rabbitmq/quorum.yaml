@@ -1,0 +1,5 @@
+name: rabbitmq-quorum
+compose: compose.yaml
+timeout-scale: 3
+queues:
+  client: python3 client.py {host} {port} quorum
