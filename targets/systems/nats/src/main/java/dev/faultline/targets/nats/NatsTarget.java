@@ -24,12 +24,8 @@ public final class NatsTarget extends SystemTarget {
   public NatsTarget() {
     super("nats", "NATS JetStream, streams with three replicas");
     selects("$leader", "leader");
-    offers(
-        "append-log",
-        setup ->
-            Client.Blocking.inHarness(
-                    context -> new Streams(context.server(), context.endpoints().size()))
-                .failing(Map.of("append", Set.of(Streams.NO_RESPONDERS))));
+    var client = Client.Blocking.inHarness(c -> new Streams(c.server(), c.endpoints().size()));
+    offers("append-log", setup -> client.failing(Map.of("append", Set.of(Streams.NO_RESPONDERS))));
   }
 
   @Override
@@ -56,7 +52,6 @@ public final class NatsTarget extends SystemTarget {
           "--nodes %d: want 3 to 5, one for each replica of a stream".formatted(setup.nodes()));
     }
     Servers servers = Servers.of(setup, "n", 3, image(setup)).peers(6221).clients(4222);
-    String routes = servers.joined(",", server -> "nats://" + server.at());
     return servers
         .command(server ->
             List.of(
@@ -66,7 +61,7 @@ public final class NatsTarget extends SystemTarget {
                 "--cluster_name=faultline",
                 "--cluster=nats://0.0.0.0:" + server.port(),
                 "--cluster_advertise=" + server.at(),
-                "--routes=" + routes))
+                "--routes=" + servers.joined(",", peer -> "nats://" + peer.at())))
         // Without quotes, the server reads 2m as two million.
         .environment("SYNC_INTERVAL", '"' + setup.option(SYNC) + '"')
         .ready("Server is ready")

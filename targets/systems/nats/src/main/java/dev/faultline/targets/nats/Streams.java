@@ -12,7 +12,6 @@ import io.nats.client.Message;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.Subscription;
-import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.StreamConfiguration;
 import io.nats.client.api.StreamInfo;
 import java.io.IOException;
@@ -84,8 +83,7 @@ final class Streams implements Client.Session {
   /** The leader says where the log ends, since the replica that sends the messages may lag. */
   private Result read(String stream, long from) throws Exception {
     StreamInfo info = declare(stream);
-    ClusterInfo group = info.getClusterInfo();
-    if (group == null || group.getLeader() == null) {
+    if (info.getClusterInfo() == null || info.getClusterInfo().getLeader() == null) {
       return new Result.Info("the stream has no leader");
     }
     long end = info.getStreamState().getLastSequence();
@@ -93,8 +91,7 @@ final class Streams implements Client.Session {
     String batch = Json.write(Map.of("seq", from + 1, "batch", Math.max(1, end - from)));
     connection.publish("$JS.API.DIRECT.GET." + stream, inbox.getSubject(), batch.getBytes(UTF_8));
     List<List<Long>> entries = new ArrayList<>();
-    long sequence = from;
-    while (sequence < end) {
+    for (long sequence = from; sequence < end; ) {
       Message message = inbox.nextMessage(TIMEOUT);
       if (message == null || message.isStatusMessage()) {
         return new Result.Info("the replica's answer ends before the leader's log");
