@@ -120,7 +120,7 @@ final class FaultsPage {
       - These four need the built-in proxy. It is the default in `local`; in `containers`, set
         `FAULTLINE_PROXY=built-in`.
       - With the real Toxiproxy, `link.reset-after` ends a connection without a reset, and `link.jitter` is a
-        latency that is drawn anew every 150 ms.
+        latency that is drawn anew every 150 ms, or when it has passed if it is longer.
       - Answers of real systems are short, so for them `link.bandwidth` and `link.slice` are measured in the
         direction of requests only.
 

@@ -49,6 +49,10 @@ public final class ProxyLinks implements AutoCloseable {
   private final Map<Link, String> ends = new ConcurrentHashMap<>();
 
   private final JitterSteps jitter = new JitterSteps(this::step);
+  private final Map<String, Delay> delays = new ConcurrentHashMap<>();
+
+  /** A drawn delay stays for at least its own length, since an update lets what is held pass. */
+  private record Delay(long range, long millis, long untilStep) {}
 
   /** Asks the server, the built-in one, for nothing yet. */
   public ProxyLinks(ToxiproxyControl control, List<Wire> wires) {
@@ -195,9 +199,16 @@ public final class ProxyLinks implements AutoCloseable {
     long millis = state.effect().jitter().toMillis();
     // With less latency than jitter, nothing comes before it was sent.
     long early = Math.max(0, millis - state.effect().latency().toMillis());
-    return millis == 0
-        ? 0
-        : Math.max(0, carrier.drawn(jitter.step(), port.wire().name(), stream, millis) - early);
+    long range = 2 * millis - early;
+    long step = jitter.step();
+    String key = Metrics.key(port.wire().name(), stream.text());
+    Delay delay = delays.get(key);
+    if (delay == null || delay.range != range || step >= delay.untilStep) {
+      long drawn = Math.max(0, carrier.drawn(step, port.wire().name(), stream, millis) - early);
+      delay = new Delay(range, drawn, step + JitterSteps.outlasting(drawn));
+      delays.put(key, delay);
+    }
+    return delay.millis;
   }
 
   private static boolean jitters(LinkState state) {

@@ -368,6 +368,19 @@ final class ProxyLinksTest {
     ab.assertPassesBothWays();
   }
 
+  /** The real server's latency is changed in steps that are much shorter than this. */
+  @Test
+  void aLargeJitterDelaysForLong() throws IOException {
+    Peers.Connection ab = ab();
+    Duration large = Duration.ofMillis(400);
+    effect(new Effect(large, large, 0, false, false, Duration.ZERO));
+    double longest = 0;
+    for (int i = 0; i < 60 && longest < 400; i++) {
+      longest = millis(() -> assertPasses(ab.client(), ab.server(), "x"));
+    }
+    assertThat(longest).isGreaterThanOrEqualTo(400);
+  }
+
   @Test
   void ourOwnProxyChangesBytesAndEndsWhatItChangedWithTheFault() throws IOException {
     if (!servers.own()) {

@@ -26,6 +26,11 @@ public final class JitterSteps {
     return steps.get();
   }
 
+  /** How many steps it takes until more than this delay has passed. */
+  public static long outlasting(long millis) {
+    return 1 + millis / STEP.toMillis();
+  }
+
   public synchronized void wanted(boolean now) {
     wanted = now;
     if (now && !running) {
