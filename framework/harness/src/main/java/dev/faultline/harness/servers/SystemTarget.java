@@ -63,13 +63,15 @@ public abstract class SystemTarget implements Target {
     return new Claim(property, under, Long.MAX_VALUE, when, source);
   }
 
-  /** The option that chooses the {@link #image}; its default is the version of the recipe. */
-  protected static Option version(String usual) {
+  /**
+   * The option that chooses the {@link #versionedImage}; its default is the version of the recipe.
+   */
+  protected static Option versionOption(String usual) {
     return new Option(VERSION, usual, List.of(), "the version of the server");
   }
 
-  /** The image of this system in the {@link #version} of a run. */
-  protected final String image(Setup setup) {
+  /** The image of this system in the {@link #versionOption} of a run. */
+  protected final String versionedImage(Setup setup) {
     String version = setup.option(VERSION);
     if (!version.matches("\\p{Alnum}[\\w.-]{0,63}")) {
       throw new IllegalArgumentException(

@@ -51,7 +51,7 @@ public final class CassandraTarget extends SystemTarget {
   @Override
   public List<Option> options() {
     return List.of(
-        version("5.0.9"),
+        versionOption("5.0.9"),
         new Option(
             CONSISTENCY,
             SERIAL,
@@ -89,7 +89,7 @@ public final class CassandraTarget extends SystemTarget {
   /** The first port of a node is for CQL, the second for the other nodes; see {@link #probe}. */
   @Override
   public Deployment deployment(Setup setup) {
-    Servers servers = Servers.of(setup, "n", NODES, image(setup)).peers(9042, 7000);
+    Servers servers = Servers.of(setup, "n", NODES, versionedImage(setup)).peers(9042, 7000);
     return servers
         .command(server -> command(server, servers, setup))
         .ready("Startup complete")

@@ -62,7 +62,7 @@ public final class EtcdTarget extends SystemTarget {
             "ttl", "2", List.of(), "term of a lease in seconds; etcd raises it to at least 2"),
         new Option("writes", "25", List.of(), "share of operations that change a value, percent"),
         new Option(SNAPSHOT_COUNT, "100000", List.of(), "log entries between two snapshots"),
-        version("3.4.23"));
+        versionOption("3.4.23"));
   }
 
   @Override
@@ -96,7 +96,7 @@ public final class EtcdTarget extends SystemTarget {
   public Deployment deployment(Setup setup) {
     int snapshotCount = WorkloadSupport.number(setup, SNAPSHOT_COUNT, 1, 1_000_000);
     Servers servers =
-        Servers.of(setup, "e", 3, image(setup))
+        Servers.of(setup, "e", 3, versionedImage(setup))
             .clients(CLIENT_PORT)
             .peers(2381)
             .ready("ready to serve client requests")

@@ -35,7 +35,7 @@ public final class KafkaTarget extends SystemTarget {
   @Override
   public List<Option> options() {
     return List.of(
-        version("4.4.0"),
+        versionOption("4.4.0"),
         new Option("acks", "all", List.of("all", "1"), "replicas in sync that a write waits for"),
         new Option("min-insync", "2", List.of("1", "2", "3"), "min.insync.replicas of all topics"),
         new Option("transactions", "on", List.of("on", "off"), "whether processing uses them"),
@@ -73,7 +73,7 @@ public final class KafkaTarget extends SystemTarget {
     long unsynced = setup.option("fsync").equals("always") ? 1 : Long.MAX_VALUE;
     String flush = "log.flush.interval.messages=" + unsynced;
     String inSync = "min.insync.replicas=" + setup.option("min-insync");
-    return Servers.of("k", 3, image(setup))
+    return Servers.of("k", 3, versionedImage(setup))
         .peers(9101, 9201)
         .clients(9092)
         .command(server -> List.of("kafka", "" + server.number(), flush, inSync))

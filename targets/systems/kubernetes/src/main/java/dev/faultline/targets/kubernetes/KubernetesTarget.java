@@ -67,7 +67,7 @@ public final class KubernetesTarget extends SystemTarget {
   @Override
   public List<Option> options() {
     return List.of(
-        version("1.34.3"),
+        versionOption("1.34.3"),
         new Option(
             "reads",
             "plain",
@@ -101,7 +101,7 @@ public final class KubernetesTarget extends SystemTarget {
   @Override
   public Deployment deployment(Setup setup) {
     Servers servers =
-        Servers.of(setup, "k", 3, image(setup))
+        Servers.of(setup, "k", 3, versionedImage(setup))
             .clients(API_PORT)
             .peers(2381)
             .ready("the API server is ready")

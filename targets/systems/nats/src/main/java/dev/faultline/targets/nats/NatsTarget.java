@@ -31,7 +31,7 @@ public final class NatsTarget extends SystemTarget {
   @Override
   public List<Option> options() {
     return List.of(
-        version("2.14.4"),
+        versionOption("2.14.4"),
         new Option(SYNC, "always", List.of("always", "2m"), "when servers sync; NATS ships 2m"));
   }
 
@@ -51,7 +51,7 @@ public final class NatsTarget extends SystemTarget {
       throw new IllegalArgumentException(
           "--nodes %d: want 3 to 5, one for each replica of a stream".formatted(setup.nodes()));
     }
-    Servers servers = Servers.of(setup, "n", 3, image(setup)).peers(6221).clients(4222);
+    Servers servers = Servers.of(setup, "n", 3, versionedImage(setup)).peers(6221).clients(4222);
     return servers
         .command(server ->
             List.of(

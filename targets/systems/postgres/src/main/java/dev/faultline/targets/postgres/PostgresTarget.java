@@ -46,7 +46,7 @@ public final class PostgresTarget extends SqlTarget {
     List<String> modes = List.of(SYNCHRONOUS, "asynchronous");
     return optionsWith(
         new Option(REPLICATION, SYNCHRONOUS, modes, "whether a commit waits for a standby, if any"),
-        version("15"));
+        versionOption("15"));
   }
 
   @Override
@@ -76,7 +76,7 @@ public final class PostgresTarget extends SqlTarget {
           "-o version=%s: want 12 or newer, with standbys 13".formatted(setup.option("version")));
     }
     Servers servers =
-        Servers.of(setup, "p", 1, image(setup))
+        Servers.of(setup, "p", 1, versionedImage(setup))
             .role(standbys ? "server" : "primary")
             .peers(PORT)
             .command(server -> command(server, setup))

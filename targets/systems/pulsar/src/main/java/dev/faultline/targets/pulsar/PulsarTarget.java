@@ -42,7 +42,8 @@ public final class PulsarTarget extends SystemTarget {
   @Override
   public List<Option> options() {
     String summary = "whether brokers drop a message that its producer has sent before";
-    return List.of(version("4.2.4"), new Option(DEDUP, "true", List.of("true", "false"), summary));
+    return List.of(
+        versionOption("4.2.4"), new Option(DEDUP, "true", List.of("true", "false"), summary));
   }
 
   @Override
@@ -67,14 +68,14 @@ public final class PulsarTarget extends SystemTarget {
   public Deployment deployment(Setup setup) {
     String setting = "brokerDeduplicationEnabled=" + setup.option(DEDUP);
     Servers brokers =
-        Servers.of(setup, "b", 1, image(setup))
+        Servers.of(setup, "b", 1, versionedImage(setup))
             .clients(PORT)
             .ready("messaging service is ready")
             .event("owner", "Created topic persistent://public/default/(?!up )(?<topic>\\w+)")
             .storing(DATA)
             .preloaded();
     return setup.nodes() > 1
-        ? new Deployment(Cluster.nodes(brokers, image(setup), setting), START)
+        ? new Deployment(Cluster.nodes(brokers, versionedImage(setup), setting), START)
         : brokers.command(server -> List.of("./standalone", setting)).within(START);
   }
 
