@@ -5,6 +5,7 @@ import dev.faultline.harness.Cluster;
 import dev.faultline.harness.Environment.Request;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.LinkState;
+import dev.faultline.harness.Target;
 import dev.faultline.harness.nodes.FrameChannel;
 import dev.faultline.harness.plan.Catalog;
 import dev.faultline.proxy.ProxyLinks;
@@ -263,11 +264,12 @@ final class ContainerCluster implements Cluster {
 
   /** A user's own service is not in the catalog, and has no request of its own. */
   private byte @Nullable [] probeRequest(int port, int bytes) {
-    return Catalog.targets().stream()
-        .filter(target -> target.id().equals(request.target()))
-        .findFirst()
-        .map(target -> target.probe(port, bytes))
-        .orElse(null);
+    for (Target target : Catalog.targets()) {
+      if (target.id().equals(request.target())) {
+        return target.probe(port, bytes);
+      }
+    }
+    return null;
   }
 
   @Override
