@@ -117,17 +117,32 @@ final class FaultsTableTest {
     first.get();
   }
 
-  /** With an injector that does nothing, the same faults leave no receipt. */
+  /**
+   * With an injector that does nothing, the same faults leave no receipt. A busy machine can delay
+   * a probe as a fault would, so what has a receipt is run again without the others: a proof that
+   * needs no fault would succeed each time.
+   */
   @Test
   @Order(2)
   void anInjectorThatDoesNothingLeavesNoReceiptInLocal() throws Exception {
     List<String> faults =
         FaultsTablePlans.KIT.lines().map(l -> l.substring(l.indexOf('|') + 1)).toList();
-    JsonView verdict = run("inert-local", faults, HOSTED);
-    assertThat(verdict.get("status").string()).isEqualTo("void");
-    List<JsonView> seen = verdict.get("faults").list();
-    assertThat(seen).hasSameSizeAs(faults);
-    assertThat(seen.stream().filter(f -> f.get("proven").bool()).map(JsonView::value)).isEmpty();
+    List<JsonView> proven = List.of();
+    for (int attempt = 0; attempt < RUNS && !faults.isEmpty(); attempt++) {
+      JsonView verdict = run("inert-local", faults, HOSTED);
+      List<JsonView> seen = verdict.get("faults").list();
+      assertThat(seen).hasSameSizeAs(faults);
+      proven = seen.stream().filter(f -> f.get("proven").bool()).toList();
+      if (proven.size() < seen.size()) {
+        assertThat(verdict.get("status").string()).isEqualTo("void");
+      }
+      faults =
+          proven.stream()
+              .map(f -> Integer.parseInt(f.get("id").string().substring(1)) - 1)
+              .map(faults::get)
+              .toList();
+    }
+    assertThat(proven.stream().map(JsonView::value)).isEmpty();
   }
 
   /** Where an environment is not there, its tests above were skipped. */

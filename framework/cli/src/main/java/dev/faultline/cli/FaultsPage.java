@@ -121,6 +121,7 @@ final class FaultsPage {
         `FAULTLINE_PROXY=built-in`.
       - With the real Toxiproxy, `link.reset-after` ends a connection without a reset, and `link.jitter` is a
         latency that is drawn anew every 150 ms, or when it has passed if it is longer.
+      - One late probe proves a latency, and a busy machine can delay a probe by 200 ms on its own.
       - Answers of real systems are short, so for them `link.bandwidth` and `link.slice` are measured in the
         direction of requests only.
 
