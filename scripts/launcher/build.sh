@@ -51,7 +51,7 @@ lock() {
 }
 
 full_disk() {
-  die "no space left for $state, which takes about 200 MB; make room, or clone to another disk"
+  die "no space left for $state, which takes about 400 MB; make room, or clone to another disk"
 }
 
 # How far Maven is, once a second: on a terminal one line that is written over, elsewhere a line every
