@@ -41,6 +41,9 @@
     <module>targets/patterns/hlc</module>
     <module>targets/patterns/gossip</module>
     <module>targets/patterns/pbft</module>
+    <module>targets/patterns/cutover</module>
+    <module>targets/patterns/sidecar</module>
+    <module>targets/patterns/urls</module>
     <module>targets/patterns/saga</module>
     <module>targets/patterns/ledger</module>
     <module>targets/patterns/channel</module>

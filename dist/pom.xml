@@ -88,6 +88,21 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
+      <artifactId>faultline-target-cutover</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-target-sidecar</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-target-urls</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
       <artifactId>faultline-target-saga</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -15,6 +15,7 @@ public final class Artifacts {
       Set.of(
           "channel",
           "coord",
+          "cutover",
           "etcd",
           "gossip",
           "grants",
@@ -28,8 +29,10 @@ public final class Artifacts {
           "reference",
           "register",
           "saga",
+          "sidecar",
           "stream",
           "twopc",
+          "urls",
           "zookeeper");
 
   /** Their client libraries are large, and could conflict with those of a project. */
