@@ -74,6 +74,14 @@ public interface Target {
   /** The client interfaces that it offers, as workloads name them; the default workload's first. */
   List<String> interfaces();
 
+  /**
+   * The target that runs when clients use this interface: this one, unless it is a {@link
+   * CompositeTarget}.
+   */
+  default Target part(String clientInterface) {
+    return this;
+  }
+
   /** The nodes to start. */
   Deployment deployment(Setup setup);
 

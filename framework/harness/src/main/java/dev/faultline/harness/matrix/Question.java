@@ -101,13 +101,14 @@ public record Question(
       Target target = Catalog.target(parts[0]);
       List<Variant> variants =
           parts.length == 2 ? List.of(Catalog.variant(target, parts[1])) : target.variants();
-      Map<String, List<String>> columns = columns(target, environment);
-      known.addAll(columns.keySet());
       known.add(PLANS);
       for (Variant variant : variants) {
         for (String workload : workloads(target, variant)) {
+          String other = workload.isEmpty() ? null : workload;
+          Map<String, List<String>> columns =
+              columns(target, other == null ? variant.workload() : other, environment);
+          known.addAll(columns.keySet());
           columns.forEach((column, kinds) -> {
-            String other = workload.isEmpty() ? null : workload;
             Question question = of(target, variant, other, column, kinds);
             boolean open = question.required.isEmpty() && !question.allowed.isEmpty();
             // A plan for one variant says nothing about another, but all must leave the correct
@@ -189,8 +190,11 @@ public record Question(
   }
 
   /** No faults, each kind, what the variants declare together, all, plans; with the kinds meant. */
-  private static Map<String, List<String>> columns(Target target, String environment) {
-    List<String> possible = Experiment.kinds(plan(target.id(), environment));
+  private static Map<String, List<String>> columns(
+      Target whole, @Nullable String workload, String environment) {
+    RunSpec correct = plan(whole.id(), workload, environment);
+    Target target = whole.part(Catalog.workload(correct.workload()).clientInterface().id());
+    List<String> possible = Experiment.kinds(correct);
     Map<String, List<String>> columns = new LinkedHashMap<>();
     Map<String, List<String>> plans = new LinkedHashMap<>();
     columns.put(NONE, List.of());
@@ -239,7 +243,7 @@ public record Question(
     for (Variant variant : target.variants()) {
       if (variant.breaches().stream().anyMatch(b -> b.under().contains(plan))) {
         String environment = target.environments().get(0);
-        return Size.of(plan(target.id() + ":" + variant.name(), environment)).nodes();
+        return Size.of(plan(target.id() + ":" + variant.name(), null, environment)).nodes();
       }
     }
     return 0;
@@ -254,8 +258,13 @@ public record Question(
     }
   }
 
-  private static RunSpec plan(String target, String environment) {
+  private static RunSpec plan(String target, @Nullable String workload, String environment) {
     return Experiment.plan(
-        Request.builder(target).environment(environment).faults(List.of()).seed(1L).build());
+        Request.builder(target)
+            .workload(workload)
+            .environment(environment)
+            .faults(List.of())
+            .seed(1L)
+            .build());
   }
 }

@@ -48,6 +48,21 @@ final class Choices {
                             : Artifacts.ofWorkloads())));
   }
 
+  /** The part of the target that the workload uses, which must have the variant. */
+  static Target part(Target target, Target.Variant variant, Workload workload) {
+    Target part = target.part(workload.clientInterface().id());
+    if (part.variants().stream().noneMatch(v -> v.name().equals(variant.name()))) {
+      throw new EnvironmentException(
+          "--workload %s does not use the nodes that are broken in %s:%s; use --workload %s"
+              .formatted(
+                  workload.id(),
+                  target.id(),
+                  variant.name(),
+                  workload(target, variant.workload()).id()));
+    }
+    return part;
+  }
+
   static Environment environment(Target target, @Nullable String asked) {
     String id = asked != null ? asked : target.environments().get(0);
     Environment environment = Catalog.environment(id);

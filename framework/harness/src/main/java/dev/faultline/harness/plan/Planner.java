@@ -53,11 +53,12 @@ public final class Planner {
 
   public static RunSpec plan(Request request) {
     String[] name = request.target().split(":", 2);
-    Target target = Catalog.target(name[0]);
+    Target whole = Catalog.target(name[0]);
     Target.Variant variant =
-        name.length == 2 ? Catalog.variant(target, name[1]) : target.variants().get(0);
+        name.length == 2 ? Catalog.variant(whole, name[1]) : whole.variants().get(0);
     String named = request.workload();
-    Workload workload = Choices.workload(target, named == null ? variant.workload() : named);
+    Workload workload = Choices.workload(whole, named == null ? variant.workload() : named);
+    Target target = Choices.part(whole, variant, workload);
     Environment environment =
         Choices.environment(
             target,
@@ -177,9 +178,10 @@ public final class Planner {
       @Nullable Finish finish) {}
 
   public static ResolvedRun resolve(RunSpec spec) {
-    Target target = target(spec);
-    Target.Variant unused = Catalog.variant(target, spec.variant());
-    Workload workload = Choices.workload(target, spec.workload());
+    Target whole = target(spec);
+    Target.Variant variant = Catalog.variant(whole, spec.variant());
+    Workload workload = Choices.workload(whole, spec.workload());
+    Target target = Choices.part(whole, variant, workload);
     return resolve(
         spec,
         target,

@@ -1,0 +1,113 @@
+package dev.faultline.harness;
+
+import dev.faultline.spec.Claim;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Several pattern targets under one id, each with nodes and client interfaces of its own. Lists
+ * show them together. A run uses only the part that offers its workload's interface, with the
+ * options, claims and variants of that part.
+ *
+ * <p>All parts have the same id, and their correct variants the same name. A broken variant of any
+ * part but the first names its workload.
+ */
+public abstract class CompositeTarget implements PatternTarget {
+  private final List<Target> parts;
+
+  /**
+   * @param parts the first has the default workload
+   */
+  protected CompositeTarget(PatternTarget... parts) {
+    this.parts = List.of(parts);
+  }
+
+  @Override
+  public String id() {
+    return parts.getFirst().id();
+  }
+
+  @Override
+  public final Target part(String clientInterface) {
+    return parts.stream()
+        .filter(part -> part.interfaces().contains(clientInterface))
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "%s has no client interface '%s'; it offers: %s"
+                    .formatted(id(), clientInterface, String.join(", ", interfaces()))));
+  }
+
+  @Override
+  public final List<Variant> variants() {
+    return Stream.concat(
+            parts.getFirst().variants().stream().limit(1),
+            parts.stream().flatMap(part -> part.variants().stream().skip(1)))
+        .toList();
+  }
+
+  @Override
+  public final List<String> patterns() {
+    return ofAll(Target::patterns);
+  }
+
+  @Override
+  public final List<Demonstration> demonstrations() {
+    return ofAll(Target::demonstrations);
+  }
+
+  @Override
+  public final List<Option> options() {
+    return ofAll(Target::options);
+  }
+
+  @Override
+  public final List<Claim> claims() {
+    return ofAll(Target::claims);
+  }
+
+  @Override
+  public final List<String> interfaces() {
+    return ofAll(Target::interfaces);
+  }
+
+  @Override
+  public final Client client(String clientInterface, Setup setup) {
+    return part(clientInterface).client(clientInterface, setup);
+  }
+
+  @Override
+  public final Map<String, String> selectors(String clientInterface) {
+    return part(clientInterface).selectors(clientInterface);
+  }
+
+  @Override
+  public final Deployment deployment(Setup setup) {
+    return withVariant(setup).deployment(setup);
+  }
+
+  @Override
+  public final Timing timing(Setup setup) {
+    return withVariant(setup).timing(setup);
+  }
+
+  @Override
+  public final @Nullable Showing showing(Setup setup) {
+    return withVariant(setup).showing(setup);
+  }
+
+  /** A setup names no workload, so the variant's default is meant. */
+  private Target withVariant(Setup setup) {
+    return parts.stream()
+        .filter(part -> part.variants().stream().anyMatch(v -> v.name().equals(setup.variant())))
+        .findFirst()
+        .orElse(parts.getFirst());
+  }
+
+  private <T> List<T> ofAll(Function<Target, List<T>> list) {
+    return parts.stream().flatMap(part -> list.apply(part).stream()).distinct().toList();
+  }
+}
