@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -22,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class Catalog {
   /** Targets that a program describes itself, by id, for as long as it runs them. */
   private static final Map<String, Registered> REGISTERED = new ConcurrentHashMap<>();
+
+  /** Kept because a lookup asks every jar, and planning one run takes dozens of lookups. */
+  private static final Map<Class<?>, List<ServiceLoader.Provider<?>>> PROVIDERS =
+      new ConcurrentHashMap<>();
 
   private Catalog() {}
 
@@ -137,9 +142,17 @@ public final class Catalog {
   }
 
   private static <T> List<T> load(Class<T> type, Function<T, String> name) {
-    return ServiceLoader.load(type).stream()
-        .map(ServiceLoader.Provider::get)
-        .sorted(Comparator.comparing(name))
-        .toList();
+    boolean ownLoader =
+        Objects.equals(
+            Thread.currentThread().getContextClassLoader(), Catalog.class.getClassLoader());
+    return (ownLoader ? PROVIDERS.computeIfAbsent(type, Catalog::providers) : providers(type))
+        .stream()
+            .map(provider -> type.cast(provider.get()))
+            .sorted(Comparator.comparing(name))
+            .toList();
+  }
+
+  private static List<ServiceLoader.Provider<?>> providers(Class<?> type) {
+    return List.copyOf(ServiceLoader.load(type).stream().toList());
   }
 }
