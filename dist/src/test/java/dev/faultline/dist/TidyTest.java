@@ -235,6 +235,12 @@ class TidyTest {
   @Test
   void nothingKnowsAVariantByNameOutsideItsTarget() throws IOException {
     List<String> found = new ArrayList<>();
+    List<Sources.File> quoting =
+        Sources.main().stream()
+            .map(f ->
+                new Sources.File(
+                    f.path(), f.lines().stream().filter(l -> l.contains("\"")).toList()))
+            .toList();
     for (Target target : Catalog.targets()) {
       for (Target.Variant variant : target.variants()) {
         // Two targets may have the same defect under the same name.
@@ -247,7 +253,7 @@ class TidyTest {
         if (variant.name().equals("correct")) {
           continue;
         }
-        for (Sources.File file : Sources.main()) {
+        for (Sources.File file : quoting) {
           if (own.stream().noneMatch(file.path()::contains)
               && file.lines().stream().anyMatch(line -> line.contains(literal))) {
             found.add(file.path() + " knows " + target.id() + ":" + variant.name());
