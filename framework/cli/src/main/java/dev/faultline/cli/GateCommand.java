@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -81,8 +82,20 @@ final class GateCommand implements Callable<Integer> {
   private static List<String> simulated() {
     return Catalog.targets().stream()
         .filter(target -> target.environments().contains("sim"))
-        .map(Target::id)
+        .flatMap(GateCommand::parts)
         .toList();
+  }
+
+  /** The target, and a variant for each further part of it, which selects that part's nodes. */
+  private static Stream<String> parts(Target target) {
+    return Stream.concat(
+        Stream.of(target.id()),
+        target.interfaces().stream()
+            .map(target::part)
+            .distinct()
+            .skip(1)
+            .flatMap(part -> part.variants().stream().skip(1).limit(1))
+            .map(variant -> target.id() + ":" + variant.name()));
   }
 
   private void tell(String target) {
