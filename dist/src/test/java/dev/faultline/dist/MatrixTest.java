@@ -62,6 +62,18 @@ class MatrixTest {
   }
 
   @Test
+  void workersChangeNothingAndOnlyOptionalCellsAreShortened() throws Exception {
+    String command =
+        "matrix register --faults=clock.step --seeds=1 --schedules=6 --optional=1 --json --workers=";
+    String alone = Faultline.run(dir, Map.of(), (command + 1).split(" ")).out();
+    assertThat(Faultline.run(dir, Map.of(), (command + 3).split(" ")).out()).isEqualTo(alone);
+    assertThat(JsonView.parse("matrix", alone).get("cells").list())
+        .extracting(cell -> cell.get("schedules").integer())
+        .startsWith(6L)
+        .contains(1L);
+  }
+
+  @Test
   void aWrongDeclarationIsAWrongCell() throws Exception {
     Path services = Files.createDirectories(dir.resolve("more/META-INF/services"));
     Files.writeString(

@@ -7,11 +7,11 @@ import dev.faultline.harness.matrix.Matrix;
 import dev.faultline.harness.matrix.Matrix.Scope;
 import dev.faultline.harness.matrix.Question;
 import dev.faultline.harness.plan.Catalog;
+import dev.faultline.harness.run.Workers;
 import dev.faultline.json.Json;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +33,7 @@ final class MatrixCommand implements Callable<Integer> {
   private static final String PAGE = "docs/matrix.md";
 
   private final Root root;
+  private int begun;
 
   @Parameters(
       arity = "0..*",
@@ -66,8 +67,22 @@ final class MatrixCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Number of runs in each search; up to ten times as many where a declared bug "
-              + "has not appeared. Default: 100 in sim, else 3.")
+              + "has not appeared. Default: 100 in sim, 40 there without a TARGET, else 3.")
   private @Nullable Long schedules;
+
+  @Option(
+      names = "--optional",
+      paramLabel = "N",
+      description =
+          "Number of runs in a search where a bug may appear but is not declared. Default: "
+              + "as --schedules; 10 if neither that nor a TARGET is given.")
+  private @Nullable Long optional;
+
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = "Number of cells at once. Default: one for each processor in sim, else 1.")
+  private @Nullable Integer workers;
 
   @Option(
       names = "--time",
@@ -101,13 +116,19 @@ final class MatrixCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     boolean virtual = Catalog.environment(environment) instanceof VirtualTime;
+    // All targets together have thousands of cells, and should still take only minutes.
+    boolean brief = virtual && names.isEmpty() && schedules == null;
+    long each = schedules != null ? schedules : brief ? 40 : virtual ? 100 : 3;
+    int threads =
+        workers != null ? workers : virtual ? Runtime.getRuntime().availableProcessors() : 1;
     Scope scope =
         new Scope(
             environment,
             seeds != null ? seeds : virtual ? 3 : 1,
-            schedules != null ? schedules : virtual ? 100 : 3,
+            each,
+            optional != null ? optional : brief ? 10 : each,
             length,
             time);
     if (scope.seeds() < 1 || scope.schedules() < 1) {
@@ -115,17 +136,25 @@ final class MatrixCommand implements Callable<Integer> {
           "--seeds %d --schedules %d: want 1 or more of each"
               .formatted(scope.seeds(), scope.schedules()));
     }
+    if (scope.optional() < 1 || threads < 1) {
+      throw new EnvironmentException(
+          "--optional %d --workers %d: want 1 or more of each"
+              .formatted(scope.optional(), threads));
+    }
     List<Question> questions = Question.about(names, environment, faults, !virtual);
     if (questions.isEmpty()) {
       throw new EnvironmentException("no target runs in " + environment + ", so nothing to ask");
     }
     OwnFile written = page == null ? null : new OwnFile("--write", page, MatrixPage.TITLE);
     Matrix matrix = new Matrix(scope, spec -> RunDirectories.fresh(spec.id()));
-    List<Cell> cells = new ArrayList<>();
-    for (Question question : questions) {
-      tell(cells.size() + 1, questions.size(), question);
-      cells.add(matrix.ask(question));
-    }
+    List<Cell> cells =
+        Workers.map(
+            threads,
+            questions,
+            question -> {
+              tell(questions.size(), question);
+              return matrix.ask(question);
+            });
     return show(new MatrixPage(scope, cells), written);
   }
 
@@ -139,7 +168,8 @@ final class MatrixCommand implements Callable<Integer> {
     return matrix.wrong().isEmpty() ? 0 : 1;
   }
 
-  private void tell(int number, int of, Question question) {
+  private synchronized void tell(int of, Question question) {
+    int number = ++begun;
     if (root.quiet()) {
       return;
     }

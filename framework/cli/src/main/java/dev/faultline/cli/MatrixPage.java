@@ -114,17 +114,19 @@ final class MatrixPage {
     StringBuilder out = new StringBuilder(TITLE + "\n\n");
     Duration length = scope.length();
     out.append(
-        "Written by `faultline matrix --env %s --seeds %d --schedules %d%s --write`.\n\n"
+        "Written by `faultline matrix --env %s --seeds %d --schedules %d --optional %d%s --write`.\n\n"
             .formatted(
                 scope.environment(),
                 scope.seeds(),
                 scope.schedules(),
+                scope.optional(),
                 length == null ? "" : " --length " + Durations.format(length)));
     out.append(
         """
         Every variant of a target is searched without faults, under each kind of fault that the target claims to
         tolerate, under all of these together, and under its plan in `docs/plans` (the correct variant under each of
-        these plans). Each schedule has a seed of its own.
+        these plans). Each schedule has a seed of its own. Where a broken variant declares nothing, a search
+        has only the `--optional` schedules.
 
         | cell | meaning |
         | --- | --- |
@@ -219,6 +221,7 @@ final class MatrixPage {
     map.put("environment", scope.environment());
     map.put("seeds", (long) scope.seeds());
     map.put("schedules", scope.schedules());
+    map.put("optional", scope.optional());
     map.put("wrong", (long) wrong().size());
     map.put("cells", list);
     return map;

@@ -8,6 +8,7 @@ import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.RunFiles;
+import dev.faultline.harness.run.Workers;
 import dev.faultline.json.Json;
 import dev.faultline.json.JsonView;
 import dev.faultline.service.file.ServiceFile;
@@ -17,10 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -146,33 +143,19 @@ public final class Suite implements AutoCloseable {
    * @return what came of them, in the file's order
    */
   public List<SuiteRun> run(int parallel, Consumer<SuiteRun> done) {
-    List<SuiteRun> runs = new ArrayList<>();
-    try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
-      List<Future<SuiteRun>> all = new ArrayList<>();
-      for (Planned one : planned) {
-        all.add(
-            threads.submit(() -> {
-              SuiteRun run = run(one);
-              done.accept(run);
-              return run;
-            }));
-      }
-      try {
-        for (Future<SuiteRun> run : all) {
-          runs.add(run.get());
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new EnvironmentException("interrupted; start it again with --out " + dir, e);
-      } catch (ExecutionException e) {
-        throw e.getCause() instanceof RuntimeException known
-            ? known
-            : new EnvironmentException("a run failed: " + e.getCause(), e);
-      } finally {
-        threads.shutdownNow();
-      }
+    try {
+      return Workers.map(
+          parallel,
+          planned,
+          one -> {
+            SuiteRun run = run(one);
+            done.accept(run);
+            return run;
+          });
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new EnvironmentException("interrupted; start it again with --out " + dir, e);
     }
-    return runs;
   }
 
   private static SuiteRun run(Planned one) {

@@ -55,11 +55,17 @@ public final class Matrix {
    * @param seeds sweeps of each cell
    * @param schedules of each sweep that finds nothing; one for a declared breach may take ten times
    *     as many
+   * @param optional schedules of a sweep in which a defect may show, and need not
    * @param length of each schedule's main phase; null for the target's own in simulation, else 8 s
    * @param time of each sweep, at most; what comes out then depends on the machine
    */
   public record Scope(
-      String environment, int seeds, long schedules, @Nullable Duration length, Duration time) {}
+      String environment,
+      int seeds,
+      long schedules,
+      long optional,
+      @Nullable Duration length,
+      Duration time) {}
 
   /** Asks one question. */
   public Cell ask(Question question) {
@@ -79,7 +85,10 @@ public final class Matrix {
     Map<String, Long> first = new TreeMap<>();
     long counted = 0;
     long index = 0;
-    long most = scope.schedules() * (question.required().isEmpty() ? 1 : PATIENCE);
+    long most =
+        question.open()
+            ? scope.optional()
+            : scope.schedules() * (question.required().isEmpty() ? 1 : PATIENCE);
     while (index < most
         && !answered(question, first)
         && (index == 0 || System.nanoTime() - deadline < 0)) {
@@ -120,7 +129,7 @@ public final class Matrix {
     return index -> {
       RunSpec schedule = explorer.schedule(index);
       boolean cut = schedule.ending() == Ending.MAJORITY;
-      Trial trial = explorer.attempt(index, whole && cut ? schedule.ending(Ending.ALL) : schedule);
+      Trial trial = trials.run(whole && cut ? schedule.ending(Ending.ALL) : schedule);
       // What is invalid is run again before it is told.
       return trial.judgement().status() == Status.INVALID
           ? FailedSchedule.of(index, trial).again(trials).judgement()

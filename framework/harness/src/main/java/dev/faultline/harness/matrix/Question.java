@@ -72,6 +72,11 @@ public record Question(
     return Catalog.variant(Catalog.target(target), variant).needsFaults();
   }
 
+  /** Whether the variant's defect may show here, and need not. */
+  boolean open() {
+    return required.isEmpty() && !allowed.isEmpty();
+  }
+
   /** The variant as on the command line. */
   public String name() {
     return target + ":" + variant;
@@ -110,7 +115,7 @@ public record Question(
           known.addAll(columns.keySet());
           columns.forEach((column, kinds) -> {
             Question question = of(target, variant, other, column, kinds);
-            boolean open = question.required.isEmpty() && !question.allowed.isEmpty();
+            boolean open = question.open();
             // A plan for one variant says nothing about another, but all must leave the correct
             // one.
             boolean foreign =
