@@ -268,6 +268,7 @@ final class SimNode {
     private final Runnable callback;
     private final long asked = asked();
     private SimLoop.@Nullable Event event;
+    private boolean cancelled;
 
     LocalTimer(long due, Runnable callback) {
       this.due = due;
@@ -284,10 +285,14 @@ final class SimNode {
 
     private void fire() {
       timers.remove(this);
-      guarded(of, trace == null ? callback : this::traced);
+      guarded(of, this::call);
     }
 
-    private void traced() {
+    /** A timer that came due during a pause waits behind others, and these may cancel it. */
+    private void call() {
+      if (cancelled) {
+        return;
+      }
       if (trace != null) {
         trace.because(spec.id(), asked);
         trace.timer(loop.now(), spec.id());
@@ -303,6 +308,7 @@ final class SimNode {
 
     @Override
     public void cancel() {
+      cancelled = true;
       timers.remove(this);
       cancelQuietly();
     }

@@ -14,6 +14,7 @@ import dev.faultline.harness.Workload.ClientSpec;
 import dev.faultline.node.Env;
 import dev.faultline.node.Message;
 import dev.faultline.node.Node;
+import dev.faultline.node.Timers;
 import dev.faultline.spec.Fault;
 import dev.faultline.spec.Link;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +63,10 @@ final class SimTest {
         case "keep" -> {
           env.disk().append("log", message.text("text").getBytes(StandardCharsets.UTF_8));
           env.disk().sync("log", done -> env.event("kept"));
+        }
+        case "race" -> {
+          Timers.Timer second = env.timers().after(Duration.ofMillis(60), () -> env.event("lost"));
+          env.timers().after(Duration.ofMillis(50), second::cancel);
         }
         case "forget" ->
             env.disk().append("log", message.text("text").getBytes(StandardCharsets.UTF_8));
@@ -384,6 +389,18 @@ final class SimTest {
     universe.cluster.resume("n2").join();
     universe.pass(Duration.ofMillis(5));
     assertThat(universe.seen("got {n=7}")).isEqualTo(1);
+  }
+
+  @Test
+  void aTimerThatCameDueDuringAPauseCanBeCancelled() {
+    universe.say(Message.of("race"));
+    universe.pass(Duration.ofMillis(10));
+    universe.cluster.pause("n1").join();
+    universe.pass(Duration.ofSeconds(1));
+    universe.cluster.resume("n1").join();
+    universe.pass(Duration.ofMillis(5));
+    assertThat(universe.seen("tick")).isPositive();
+    assertThat(universe.seen("lost")).isZero();
   }
 
   @Test
