@@ -101,12 +101,11 @@ public record Question(
     List<String> under = asked == null ? null : Words.small(asked);
     List<Question> questions = new ArrayList<>();
     Set<String> known = new LinkedHashSet<>();
-    for (String name : names.isEmpty() ? targets(environment) : names) {
+    for (String name : names.isEmpty() ? Catalog.targetsIn(environment) : names) {
       String[] parts = name.split(":", 2);
       Target target = Catalog.target(parts[0]);
       List<Variant> variants =
           parts.length == 2 ? List.of(Catalog.variant(target, parts[1])) : target.variants();
-      known.add(PLANS);
       for (Variant variant : variants) {
         for (String workload : workloads(target, variant)) {
           String other = workload.isEmpty() ? null : workload;
@@ -127,6 +126,7 @@ public record Question(
         }
       }
     }
+    known.add(PLANS);
     for (String column : under == null ? List.<String>of() : under) {
       if (!known.contains(column)) {
         throw new EnvironmentException(
@@ -141,13 +141,6 @@ public record Question(
     return under == null
         || under.contains(question.under)
         || (under.contains(PLANS) && question.plan() != null);
-  }
-
-  private static List<String> targets(String environment) {
-    return Catalog.targets().stream()
-        .filter(t -> t.environments().contains(environment))
-        .map(Target::id)
-        .toList();
   }
 
   /** The variant's own workload, as an empty name; the correct one is asked under all of them. */

@@ -40,6 +40,14 @@ public final class Catalog {
         .toList();
   }
 
+  /** The ids of the targets that run in an environment. */
+  public static List<String> targetsIn(String environment) {
+    return targets().stream()
+        .filter(t -> t.environments().contains(environment))
+        .map(Target::id)
+        .toList();
+  }
+
   /**
    * Adds a target that is not on the class path, under the wanted id or, if that is taken, under
    * one like it.
