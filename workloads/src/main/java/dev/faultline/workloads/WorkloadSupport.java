@@ -6,6 +6,7 @@ import dev.faultline.harness.Workload.ClientSpec;
 import dev.faultline.harness.Workload.Plan;
 import dev.faultline.harness.gen.Generator;
 import dev.faultline.harness.gen.Generators;
+import dev.faultline.history.Outcome;
 import dev.faultline.json.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,10 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What all workloads read from a setup in the same way. */
 public final class WorkloadSupport {
+  /** Rules about times that nodes measure allow for clocks that are this much too fast or slow. */
+  public static final long DRIFT_PPM = 250_000;
+
+  /** What a target may claim such a rule for: two faults of this size may add up. */
+  public static final long CLAIMED_DRIFT_PPM = 100_000;
+
   private WorkloadSupport() {}
 
   /**
@@ -62,9 +70,52 @@ public final class WorkloadSupport {
 
   /** As many clients as were asked for, else so many for each node, pinned to the nodes in turn. */
   public static List<ClientSpec> clients(Plan plan, int perNode, String duty) {
-    List<String> nodes = plan.served();
+    return clients(plan, plan.served(), perNode, duty);
+  }
+
+  /** As {@link #clients(Plan, int, String)}, pinned to the {@link #nodes} of a role. */
+  public static List<ClientSpec> clients(Plan plan, String role, int perNode, String duty) {
+    return clients(plan, nodes(plan, role), perNode, duty);
+  }
+
+  private static List<ClientSpec> clients(Plan plan, List<String> nodes, int perNode, String duty) {
     int asked = plan.setup().concurrency();
     return inTurn(asked > 0 ? asked : perNode * nodes.size(), nodes, duty);
+  }
+
+  /** These clients, and one with a duty of its own. */
+  public static List<ClientSpec> withOneMore(List<ClientSpec> clients, String node, String duty) {
+    ClientSpec last = new ClientSpec("c" + (clients.size() + 1), node, duty);
+    return Stream.concat(clients.stream(), Stream.of(last)).toList();
+  }
+
+  /** The nodes of a role; all that clients use, if the target has no such role. */
+  public static List<String> nodes(Plan plan, String role) {
+    List<String> nodes = plan.withRole(role);
+    return nodes.isEmpty() ? plan.served() : nodes;
+  }
+
+  /** Whether time is virtual, so that bounds need no room for a busy machine. */
+  public static boolean simulated(Plan plan) {
+    return plan.setup().environment().equals("sim");
+  }
+
+  /** An object whose fields keep this order, given as name, value, name, value … */
+  public static Map<String, @Nullable Object> fields(@Nullable Object... fields) {
+    Map<String, @Nullable Object> object = new LinkedHashMap<>();
+    for (int i = 0; i < fields.length; i += 2) {
+      object.put(String.valueOf(fields[i]), fields[i + 1]);
+    }
+    return object;
+  }
+
+  /**
+   * These operations one after another, up to the first that is not ok. For the final phase, which
+   * the harness then repeats.
+   */
+  public static Generator untilOneIsNotOk(String path, List<Generators.Maker> makers) {
+    return Generators.until(
+        done -> done.outcome() != Outcome.OK, Generators.sequence(path, makers));
   }
 
   /** Operations a second: as asked for, else the workload's own. */
@@ -148,6 +199,18 @@ public final class WorkloadSupport {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("-o %s=%s: %s".formatted(option, text, e.getMessage()), e);
     }
+  }
+
+  /** As {@link #duration(Setup, String)}, within these bounds. */
+  public static Duration duration(Setup setup, String option, Duration least, Duration most) {
+    Duration time = duration(setup, option);
+    if (time.compareTo(least) < 0 || time.compareTo(most) > 0) {
+      throw new IllegalArgumentException(
+          "-o %s=%s: want %s to %s"
+              .formatted(
+                  option, setup.option(option), Durations.format(least), Durations.format(most)));
+    }
+    return time;
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.faultline.harness;
 
 import dev.faultline.node.Node;
+import dev.faultline.spec.Claim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,31 @@ public interface PatternTarget extends Target {
   @Override
   default List<String> environments() {
     return List.of("local", "containers", "sim");
+  }
+
+  /** By default the patterns that it demonstrates. */
+  @Override
+  default List<String> patterns() {
+    return demonstrations().stream().map(Demonstration::pattern).toList();
+  }
+
+  /**
+   * A claim under every fault that leaves nodes honest and disks with what was synced; clocks may
+   * be wrong.
+   */
+  static Claim claim(String property, String source) {
+    return Claim.of(
+        property,
+        source,
+        "partition",
+        "link",
+        "pause",
+        "kill",
+        "stop",
+        "disk.stall",
+        "disk.full",
+        "disk.slow",
+        "clock");
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.faultline.harness;
 
 import dev.faultline.history.History;
+import dev.faultline.node.Variants;
 import dev.faultline.spec.CheckerSpec;
 import dev.faultline.spec.Claim;
 import dev.faultline.spec.Fault;
@@ -241,6 +242,21 @@ public interface Target {
     public Variant(String name, String summary) {
       this(name, summary, List.of(), false, null);
     }
+
+    /** A broken one, named after a constant as {@link Variants} has it. */
+    public static Variant of(Enum<?> defect, String summary, Breach... breaches) {
+      return new Variant(Variants.name(defect), summary, List.of(breaches), false);
+    }
+
+    /** The same, keeping every promise as long as there are no faults. */
+    public Variant needingFaults() {
+      return new Variant(name, summary, breaches, true, workload);
+    }
+
+    /** The same, shown by this workload. */
+    public Variant shownBy(String other) {
+      return new Variant(name, summary, breaches, needsFaults, other);
+    }
   }
 
   /**
@@ -319,7 +335,15 @@ public interface Target {
    * @param id such as {@code lease-ran-out-at-work}
    * @param reached whether it did in a history; pure
    */
-  record Goal(String id, String summary, Predicate<History> reached) {}
+  record Goal(String id, String summary, Predicate<History> reached) {
+    /** One that is reached when a node reports this event. */
+    public static Goal event(String id, String summary, String event) {
+      return new Goal(
+          id,
+          summary,
+          history -> history.nodeEvents().stream().anyMatch(e -> e.name().equals(event)));
+    }
+  }
 
   /**
    * How large a schedule is.

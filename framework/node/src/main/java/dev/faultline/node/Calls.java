@@ -1,17 +1,19 @@
 package dev.faultline.node;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests to other nodes, and what to do when each is answered. Nothing is sent twice and nothing
- * times out: a request that is lost is never answered.
+ * Requests to other nodes, and what to do when each is answered. Nothing times out: a request that
+ * is lost is never answered, unless it is sent by {@link #repeat}.
  */
 public final class Calls {
   /** Unanswered requests that are remembered; older ones are forgotten. */
   private static final int REMEMBERED = 1 << 14;
 
   private final Network network;
+  private final Env env;
 
   /** The request of an id is at {@code id % waiting.length}, a power of two. */
   private @Nullable Waiting[] waiting = new @Nullable Waiting[32];
@@ -19,6 +21,7 @@ public final class Calls {
   private long last;
 
   public Calls(Env env) {
+    this.env = env;
     network = env.network();
     // An answer to an earlier incarnation's request must not meet one of this incarnation's.
     last = (long) env.incarnation() << 32;
@@ -28,6 +31,63 @@ public final class Calls {
   public void call(String to, Message request, Consumer<Message> answer) {
     remember(new Waiting(++last, answer));
     network.send(to, request.with("msg_id", last));
+  }
+
+  /**
+   * As {@link #call}, and again after each interval until it is answered. For requests that may
+   * arrive twice.
+   *
+   * @return ends the repetition; an answer that comes after that is ignored
+   */
+  public Timers.Timer repeat(
+      String to, Message request, Duration interval, Consumer<Message> answer) {
+    Repetition repetition = new Repetition(to, request, interval, answer);
+    repetition.send();
+    return repetition;
+  }
+
+  private final class Repetition implements Timers.Timer {
+    private final String to;
+    private final Message request;
+    private final Duration interval;
+    private final Waiting pending;
+    private Timers.@Nullable Timer next;
+
+    Repetition(String to, Message request, Duration interval, Consumer<Message> answer) {
+      this.to = to;
+      this.interval = interval;
+      this.pending =
+          new Waiting(
+              ++last,
+              reply -> {
+                cancel();
+                answer.accept(reply);
+              });
+      this.request = request.with("msg_id", pending.id);
+    }
+
+    void send() {
+      if (!isRemembered()) {
+        remember(pending);
+      }
+      network.send(to, request);
+      next = env.timers().after(interval, this::send);
+    }
+
+    private boolean isRemembered() {
+      Waiting known = waiting[slot(pending.id)];
+      return known != null && known.id == pending.id;
+    }
+
+    @Override
+    public void cancel() {
+      if (next != null) {
+        next.cancel();
+      }
+      if (isRemembered()) {
+        waiting[slot(pending.id)] = null;
+      }
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.faultline.json.JsonException;
 import dev.faultline.json.JsonView;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,12 @@ public final class Message {
    * find damage by themselves, as every end must where damage can happen between checked links.
    */
   public static final String UNCHECKED = "unchecked";
+
+  /** The code of an error after which the request certainly had no effect. */
+  public static final int UNAVAILABLE = 11;
+
+  /** The code of an error after which nobody knows whether the request had an effect. */
+  public static final int INDEFINITE = 13;
 
   // Name, value, name, value …: a simulation makes and reads millions of these a second, each with
   // a handful of fields, where a look through an array is faster than a hash table.
@@ -90,6 +97,12 @@ public final class Message {
   /** A field that is a text. */
   public String text(String name) {
     return field(name) instanceof String s ? s : view().get(name).string();
+  }
+
+  /** A field that is a list of texts; empty when absent. */
+  public List<String> strings(String name) {
+    Object value = field(name);
+    return value == null ? List.of() : JsonView.of(name, value).strings();
   }
 
   /** A field of any type, null when absent. */

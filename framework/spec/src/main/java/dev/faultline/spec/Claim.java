@@ -47,6 +47,11 @@ public record Claim(
     return new Claim(property, under, maxDriftPpm, when, source, nodes);
   }
 
+  /** The same, as long as no clock runs faster or slower than by so many parts of a million. */
+  public Claim upToDrift(long ppm) {
+    return new Claim(property, under, ppm, when, source, maxByzantine);
+  }
+
   /** A promise under these kinds, of any magnitude, whatever the options. */
   public static Claim of(String property, String source, String... under) {
     return new Claim(property, List.of(under), Long.MAX_VALUE, Map.of(), source);

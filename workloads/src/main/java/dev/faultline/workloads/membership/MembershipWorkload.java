@@ -84,7 +84,7 @@ public final class MembershipWorkload implements Workload {
     double rate = WorkloadSupport.rate(plan, usual);
     Generator assignments =
         Generators.rate("membership/pace", rate * (1 - VIEW_SHARE), assignments(plan, "o"));
-    if (simulated(plan)) {
+    if (WorkloadSupport.simulated(plan)) {
       Generator views =
           Generators.onDuty(
               OBSERVER, Generators.ops("membership/view", Generators.call("view", null, null)));
@@ -130,7 +130,7 @@ public final class MembershipWorkload implements Workload {
     Duration wait = convergence(plan).plusMillis(1);
     Duration gap = tenths(plan, 1);
     return Generators.phases(
-        simulated(plan)
+        WorkloadSupport.simulated(plan)
             ? Generators.sleep(wait)
             : Generators.timeLimit(wait.plus(tenths(plan, 3)), views(plan, gap)),
         Generators.oncePerClient(
@@ -141,8 +141,9 @@ public final class MembershipWorkload implements Workload {
 
   @Override
   public List<CheckerSpec> checkers(Plan plan) {
-    Map<String, @Nullable Object> accuracy = params(plan, bound(plan, simulated(plan) ? 10 : 20));
-    if (simulated(plan)) {
+    Map<String, @Nullable Object> accuracy =
+        params(plan, bound(plan, WorkloadSupport.simulated(plan) ? 10 : 20));
+    if (WorkloadSupport.simulated(plan)) {
       accuracy.put("delayNanos", tenths(plan, 4).toNanos());
     }
     return List.of(
@@ -158,14 +159,14 @@ public final class MembershipWorkload implements Workload {
     Map<String, @Nullable Object> params = new LinkedHashMap<>();
     params.put("members", plan.served());
     params.put("boundNanos", bound.toNanos());
-    if (!simulated(plan)) {
+    if (!WorkloadSupport.simulated(plan)) {
       params.put("stallNanos", tenths(plan, 4).toNanos());
     }
     return params;
   }
 
   private static Duration convergence(Plan plan) {
-    return bound(plan, simulated(plan) ? 20 : 25);
+    return bound(plan, WorkloadSupport.simulated(plan) ? 20 : 25);
   }
 
   private static Duration bound(Plan plan, int tenths) {
@@ -181,10 +182,6 @@ public final class MembershipWorkload implements Workload {
     return Duration.ofNanos(plan.timing().detection().toNanos() * factor / 10);
   }
 
-  private static boolean simulated(Plan plan) {
-    return plan.setup().environment().equals("sim");
-  }
-
   /** Two leaders do their damage without being asked at the same moment. */
   @Override
   public Minimums minimums(Plan plan) {
@@ -194,6 +191,6 @@ public final class MembershipWorkload implements Workload {
   /** Short, so that a client whose request went to a lost leader is free for the successor. */
   @Override
   public Duration deadline(Plan plan, String f) {
-    return tenths(plan, simulated(plan) ? 5 : 10);
+    return tenths(plan, WorkloadSupport.simulated(plan) ? 5 : 10);
   }
 }

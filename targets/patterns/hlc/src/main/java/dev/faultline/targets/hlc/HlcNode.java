@@ -1,8 +1,7 @@
 package dev.faultline.targets.hlc;
 
-import dev.faultline.json.JsonView;
 import dev.faultline.node.Env;
-import dev.faultline.node.Journal;
+import dev.faultline.node.GroupCommit;
 import dev.faultline.node.Message;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timers;
@@ -59,16 +58,7 @@ public final class HlcNode implements Node {
     defect = Defect.of(env.config().option("variant"));
     maxOffset = Long.parseLong(env.config().option("maxOffsetMillis"));
     store = new VersionStore(defect);
-    Journal journal = new Journal(env.disk(), "versions");
-    for (JsonView record : journal.found()) {
-      JsonView put = record.find("put");
-      if (put == null) {
-        bound = record.get("bound").integer();
-      } else {
-        apply(put.list().get(0).string(), list(put.list().get(1).value()));
-      }
-    }
-    log = new GroupCommit(journal, env.timers());
+    log = GroupCommit.replaying(env, "versions", this::apply);
     clock = new HybridClock(defect, maxOffset, bound);
     env.event("clock-started", "maxOffset", maxOffset, "bound", bound);
   }
@@ -81,7 +71,7 @@ public final class HlcNode implements Node {
       case "scan" -> stamp(from, message, now -> scan(from, message));
       case "rows" -> collect(message.text("read"), from, list(message.field("rows")));
       case "refused" -> abandon(message.text("read"), message.text("why"));
-      default -> send(from, message.error(10, "no request " + message.type()));
+      default -> log.send(from, message.error(10, "no request " + message.type()));
     }
   }
 
@@ -91,7 +81,7 @@ public final class HlcNode implements Node {
     Object after = request.field("after");
     Timestamp received = after == null ? Timestamp.ZERO : Timestamp.fromJson(after);
     if (clock.isTooFarAhead(physical, received)) {
-      report("clock-refused", "physical", physical, "received", after);
+      log.event("clock-refused", "physical", physical, "received", after);
       refuse(from, request, "the timestamp is beyond the maximum offset of " + env.self());
       return;
     }
@@ -102,10 +92,9 @@ public final class HlcNode implements Node {
     }
     if (now.time() >= bound && defect != Defect.NO_PERSIST) {
       // Less than the maximum offset ahead, so that the others accept a clock that resumes there.
-      bound = now.time() + maxOffset / 2;
-      log.append("bound", bound);
+      log.commit(new Message(Map.of("bound", now.time() + maxOffset / 2)));
     }
-    report(
+    log.event(
         "timestamp",
         "ts",
         now.toJson(),
@@ -125,15 +114,18 @@ public final class HlcNode implements Node {
       row =
           List.of(
               request.text("key"), Objects.requireNonNull(request.field("value")), now.toJson());
-      log.append("put", List.of(id, row));
-      apply(id, row);
+      log.commit(new Message(Map.of("put", List.of(id, row))));
     }
-    send(client, request.reply("put_ok", "at", row.get(2)));
+    log.send(client, request.reply("put_ok", "at", row.get(2)));
   }
 
-  private void apply(String id, List<?> row) {
-    puts.put(id, row);
-    store.add(row);
+  private void apply(Message record) {
+    if (record.field("put") instanceof List<?> put) {
+      puts.put(String.valueOf(put.get(0)), list(put.get(1)));
+      store.add(list(put.get(1)));
+    } else {
+      bound = record.integer("bound");
+    }
   }
 
   private void read(String client, Message request, Timestamp now) {
@@ -148,7 +140,7 @@ public final class HlcNode implements Node {
         Message.of("scan", "read", id, "key", key, "at", at.toJson(), "after", now.toJson());
     for (String node : env.config().members().keySet()) {
       if (!node.equals(env.self())) {
-        send(node, scan);
+        log.send(node, scan);
       }
     }
     collect(id, env.self(), store.read(key, at));
@@ -157,7 +149,7 @@ public final class HlcNode implements Node {
   /** The answer needs no timestamp of its own: the reader's clock is past all of its versions. */
   private void scan(String from, Message scan) {
     List<?> rows = store.read(scan.field("key"), Timestamp.fromJson(scan.field("at")));
-    send(from, Message.of("rows", "read", scan.field("read"), "rows", rows));
+    log.send(from, Message.of("rows", "read", scan.field("read"), "rows", rows));
   }
 
   private void collect(String id, String node, List<?> rows) {
@@ -173,7 +165,7 @@ public final class HlcNode implements Node {
       VersionStore merged = new VersionStore(defect);
       read.rows().values().forEach(ofNode -> ofNode.forEach(row -> merged.add(list(row))));
       List<?> state = merged.read(null, read.at());
-      send(
+      log.send(
           read.client(), read.request().reply("read_ok", "at", read.at().toJson(), "state", state));
     }
   }
@@ -187,15 +179,7 @@ public final class HlcNode implements Node {
   }
 
   private void refuse(String to, Message request, String why) {
-    send(to, request.reply("refused", "read", request.field("read"), "why", why));
-  }
-
-  private void send(String to, Message message) {
-    log.whenDurable(() -> env.network().send(to, message));
-  }
-
-  private void report(String event, @Nullable Object... facts) {
-    log.whenDurable(() -> env.event(event, facts));
+    log.send(to, request.reply("refused", "read", request.field("read"), "why", why));
   }
 
   private static List<?> list(@Nullable Object json) {

@@ -98,41 +98,21 @@ public final class HlcTarget implements PatternTarget {
   }
 
   private static Duration maxOffset(Setup setup) {
-    Duration offset = WorkloadSupport.duration(setup, "max-offset");
-    if (offset.toMillis() < 100 || offset.toMillis() > 10_000) {
-      throw new IllegalArgumentException(
-          "-o max-offset=" + setup.option("max-offset") + ": want 100ms to 10s");
-    }
-    return offset;
+    return WorkloadSupport.duration(
+        setup, "max-offset", Duration.ofMillis(100), Duration.ofSeconds(10));
   }
 
   @Override
   public List<Claim> claims() {
     return List.of(
-        claim(NO_LOST_WRITE, "HlcNode, a version is durable and above its context"),
-        claim(CONTEXT, "HlcNode, a context is received like a message"),
-        claim(SNAPSHOT, PAPER + "consistent snapshots"),
-        claim(MONOTONIC, PAPER + "theorem 1, with a bound on disk"),
-        claim(CAUSAL, PAPER + "theorem 1"),
-        claim(PHYSICAL_TIME, PAPER + "theorems 2 and 3"),
-        claim(ENCODING, PAPER + "compact timestamps"),
-        claim(MAX_OFFSET, PAPER + "messages that are out of bounds are ignored"));
-  }
-
-  /** Disks keep what was synced; wall clocks may be wrong by any amount. */
-  private static Claim claim(String property, String source) {
-    return Claim.of(
-        property,
-        source,
-        "partition",
-        "link",
-        "pause",
-        "kill",
-        "stop",
-        "disk.stall",
-        "disk.full",
-        "disk.slow",
-        "clock");
+        PatternTarget.claim(NO_LOST_WRITE, "HlcNode, a version is durable and above its context"),
+        PatternTarget.claim(CONTEXT, "HlcNode, a context is received like a message"),
+        PatternTarget.claim(SNAPSHOT, PAPER + "consistent snapshots"),
+        PatternTarget.claim(MONOTONIC, PAPER + "theorem 1, with a bound on disk"),
+        PatternTarget.claim(CAUSAL, PAPER + "theorem 1"),
+        PatternTarget.claim(PHYSICAL_TIME, PAPER + "theorems 2 and 3"),
+        PatternTarget.claim(ENCODING, PAPER + "compact timestamps"),
+        PatternTarget.claim(MAX_OFFSET, PAPER + "messages that are out of bounds are ignored"));
   }
 
   @Override
