@@ -6,9 +6,12 @@ import dev.faultline.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +95,63 @@ public record HistoryMutation(String what, Mutator mutator) {
         op.client(),
         op.node(),
         op.late());
+  }
+
+  /**
+   * The same history but for a list in an operation's answer; null if the answer has no such field,
+   * or the list is empty.
+   */
+  public static @Nullable History changingField(
+      History history, Operation op, String field, UnaryOperator<List<?>> change) {
+    if (!(op.output() instanceof Map<?, ?> answer
+        && answer.get(field) instanceof List<?> list
+        && !list.isEmpty())) {
+      return null;
+    }
+    Map<Object, @Nullable Object> changed = new LinkedHashMap<>(answer);
+    changed.put(field, change.apply(list));
+    return answering(history, Map.of(op, changed));
+  }
+
+  /** A mistake in the list with which one operation of a function has answered. */
+  public static HistoryMutation ofListAnswers(
+      String what, String f, BiFunction<List<?>, RandomGenerator, List<?>> change) {
+    return new HistoryMutation(
+        what,
+        (history, random) -> {
+          Operation op =
+              pick(
+                  history.operations(o ->
+                      o.ok()
+                          && o.f().equals(f)
+                          && o.output() instanceof List<?> list
+                          && !list.isEmpty()),
+                  random);
+          return op != null && op.output() instanceof List<?> list
+              ? answering(history, Map.of(op, change.apply(list, random)))
+              : null;
+        });
+  }
+
+  /** The same history but for one fact of an event. */
+  public static History changingFact(History history, Entry.Node event, String fact, Object value) {
+    Map<String, @Nullable Object> facts = new LinkedHashMap<>(event.facts());
+    facts.put(fact, value);
+    return reporting(history, event, event.name(), facts);
+  }
+
+  /** A list, which is not empty, with one of its elements twice. */
+  public static List<?> withOneTwice(List<?> list, RandomGenerator random) {
+    List<@Nullable Object> more = new ArrayList<>(list);
+    more.add(list.get(random.nextInt(list.size())));
+    return more;
+  }
+
+  /** A list, which is not empty, without one of its elements. */
+  public static List<?> withoutOne(List<?> list, RandomGenerator random) {
+    List<@Nullable Object> fewer = new ArrayList<>(list);
+    fewer.remove(random.nextInt(list.size()));
+    return fewer;
   }
 
   /** The same history, but that an operation, which returned, failed for this reason. */
@@ -226,6 +286,20 @@ public record HistoryMutation(String what, Mutator mutator) {
                     name,
                     facts)
                 : entry);
+  }
+
+  /** The same history with one more event, right after an entry and at its time. */
+  public static History withEventAfter(
+      History history, long after, String node, String name, Map<String, ?> facts) {
+    List<Entry> entries = new ArrayList<>();
+    for (Entry entry : history.entries()) {
+      entries.add(at(entries.size(), entry.time(), entry));
+      if (entry.index() == after) {
+        entries.add(
+            new Entry.Node(entries.size(), entry.time(), node, 1, 0, name, new TreeMap<>(facts)));
+      }
+    }
+    return History.of(entries);
   }
 
   private static History edited(History history, UnaryOperator<Entry> edit) {

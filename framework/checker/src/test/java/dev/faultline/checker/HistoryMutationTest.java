@@ -3,7 +3,13 @@ package dev.faultline.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checker.bft.BftRulesTest;
+import dev.faultline.checker.content.ContentTest;
+import dev.faultline.checker.crawl.CrawlTest;
 import dev.faultline.checker.hlc.HlcHistories;
+import dev.faultline.checker.ownership.ShardsTest;
+import dev.faultline.checker.resilience.AvailabilityTest;
+import dev.faultline.checker.resilience.BreakerTest;
+import dev.faultline.checker.resilience.MeshTest;
 import dev.faultline.history.History;
 import dev.faultline.history.Operation;
 import java.util.ArrayList;
@@ -413,12 +419,29 @@ final class HistoryMutationTest {
       HISTORIES.put("bft." + rule, BftRulesTest.CORRECT);
     }
     HISTORIES.put("isolation", ISOLATED);
+    judgeBy(ShardsTest.CORRECT, "own.one-shard", "own.scan");
+    judgeBy(BreakerTest.CORRECT, "breaker.protects", "breaker.recovers");
+    judgeBy(
+        MeshTest.CORRECT,
+        "retry.at-most-once",
+        "retry.bounded",
+        "retry.deadline",
+        "mesh.routing",
+        "live.available");
+    judgeBy(AvailabilityTest.CORRECT, "flow.resumes");
+    judgeBy(ContentTest.CODES, "code.write-once");
+    judgeBy(ContentTest.CHUNKS, "chunks.intact", "chunks.collected");
+    judgeBy(CrawlTest.CORRECT, "crawl.complete", "crawl.once", "crawl.polite");
     ClusterHistory.PROPERTIES.forEach(property -> HISTORIES.put(property, ClusterHistory.TEXT));
     HISTORIES.put("events.versions", STORE);
     HISTORIES.put("events.state", STORE);
     for (String property : List.of("faithful", "position", "current")) {
       HISTORIES.put("projection." + property, STORE);
     }
+  }
+
+  private static void judgeBy(String history, String... properties) {
+    List.of(properties).forEach(property -> HISTORIES.put(property, history));
   }
 
   private static Checker checker(String property) {

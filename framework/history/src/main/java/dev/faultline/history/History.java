@@ -4,8 +4,10 @@ import dev.faultline.json.JsonHash;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -135,6 +137,30 @@ public final class History {
   /** The operations that match, in order. */
   public List<Operation> operations(Predicate<Operation> filter) {
     return operations.stream().filter(filter).toList();
+  }
+
+  /**
+   * The operations that match, as a history of their own. They keep their indices and times, and
+   * are numbered anew.
+   */
+  public History only(Predicate<Operation> filter) {
+    Set<Long> invocations = new HashSet<>();
+    operations(filter).forEach(op -> invocations.add(op.invoked()));
+    Set<Integer> kept = new HashSet<>();
+    List<Entry> lines = new ArrayList<>();
+    for (Entry entry : entries()) {
+      if (entry instanceof Entry.Op op) {
+        if (op.type() == Entry.Type.INVOKE && invocations.contains(op.index())) {
+          kept.add(op.process());
+        } else if (op.type() == Entry.Type.INVOKE) {
+          kept.remove(op.process());
+        }
+        if (kept.contains(op.process())) {
+          lines.add(op);
+        }
+      }
+    }
+    return of(lines);
   }
 
   /**

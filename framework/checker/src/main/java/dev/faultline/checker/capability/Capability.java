@@ -1,5 +1,6 @@
 package dev.faultline.checker.capability;
 
+import dev.faultline.checker.objects.OperationValues;
 import dev.faultline.history.Operation;
 import dev.faultline.json.JsonView;
 import java.time.Duration;
@@ -27,7 +28,7 @@ record Capability(
   private static final long LONGEST = Duration.ofDays(50 * 365).toNanos();
 
   static Capability of(Operation issue) {
-    JsonView asked = CapabilityHistory.input(issue);
+    JsonView asked = OperationValues.input(issue);
     JsonView once = asked.find("once");
     long delay = span(asked.find("delay"));
     return new Capability(

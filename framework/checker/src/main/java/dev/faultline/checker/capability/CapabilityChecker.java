@@ -5,6 +5,7 @@ import dev.faultline.checker.Checker;
 import dev.faultline.checker.HistoryMutation;
 import dev.faultline.checker.Property;
 import dev.faultline.checker.Verdict;
+import dev.faultline.checker.objects.OperationValues;
 import dev.faultline.history.History;
 import dev.faultline.history.Operation;
 import dev.faultline.json.JsonException;
@@ -217,7 +218,7 @@ final class CapabilityChecker implements Checker {
       return null;
     }
     Map<String, @Nullable Object> answer =
-        new LinkedHashMap<>(CapabilityHistory.output(use.op()).map());
+        new LinkedHashMap<>(OperationValues.output(use.op()).map());
     answer.put("accepted", !use.accepted());
     return HistoryMutation.answering(history, Map.of(use.op(), answer));
   }

@@ -1,5 +1,6 @@
 package dev.faultline.checker.capability;
 
+import dev.faultline.checker.objects.OperationValues;
 import dev.faultline.history.Entry;
 import dev.faultline.history.History;
 import dev.faultline.history.Operation;
@@ -49,7 +50,7 @@ final class CapabilityHistory {
   private void add(Operation op) {
     switch (op.f()) {
       case "issue" -> {
-        Named named = named(input(op).get("id").string());
+        Named named = named(OperationValues.input(op).get("id").string());
         named.issues++;
         named.key = op.ok() && named.issues == 1 ? Capability.of(op) : null;
       }
@@ -60,8 +61,8 @@ final class CapabilityHistory {
           answered.add(use);
         }
       }
-      case "revoke" -> named(input(op).string()).revocations.add(op);
-      case "retire" -> retirements.add(new Retirement(op, input(op).integer()));
+      case "revoke" -> named(OperationValues.input(op).string()).revocations.add(op);
+      case "retire" -> retirements.add(new Retirement(op, OperationValues.input(op).integer()));
       default -> {}
     }
   }
@@ -70,17 +71,9 @@ final class CapabilityHistory {
     return byId.computeIfAbsent(id, unused -> new Named());
   }
 
-  static JsonView input(Operation op) {
-    return JsonView.of("entry " + op.invoked(), op.input());
-  }
-
-  static JsonView output(Operation op) {
-    return JsonView.of("entry " + op.returned(), op.output());
-  }
-
   /** A number that the answer may have. */
   static @Nullable Long answered(Operation op, String name) {
-    JsonView number = op.ok() && op.output() != null ? output(op).find(name) : null;
+    JsonView number = op.ok() && op.output() != null ? OperationValues.output(op).find(name) : null;
     return number == null ? null : number.integer();
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.checker.capability;
 
 import dev.faultline.checker.Witness;
+import dev.faultline.checker.objects.OperationValues;
 import dev.faultline.history.Operation;
 import dev.faultline.json.JsonView;
 import java.util.ArrayList;
@@ -38,10 +39,10 @@ final class CapabilityText {
   /** How far a use was from the lifetime of its key; the larger of the two distances counts. */
   static String outside(long early, long late, long skew) {
     return (late >= early
-            ? "it had expired " + millis(late) + " before"
-            : "its lifetime began " + millis(early) + " later")
+            ? "it had expired " + OperationValues.millis(late) + " before"
+            : "its lifetime began " + OperationValues.millis(early) + " later")
         + ", and clocks may differ by "
-        + millis(skew);
+        + OperationValues.millis(skew);
   }
 
   private static String issued(String id, Capability key) {
@@ -51,13 +52,13 @@ final class CapabilityText {
             String.join(" and ", key.verbs()),
             key.resource(),
             key.once() ? " once" : "",
-            millis(key.ends() - key.begins()),
-            key.begins() == 0 ? "" : " after " + millis(key.begins()),
+            OperationValues.millis(key.ends() - key.begins()),
+            key.begins() == 0 ? "" : " after " + OperationValues.millis(key.begins()),
             key.generation() == null ? "" : ", signing key " + key.generation());
   }
 
   private static String used(CapabilityUse use) {
-    JsonView reason = CapabilityHistory.output(use.op()).find("reason");
+    JsonView reason = OperationValues.output(use.op()).find("reason");
     return "use %s%s: %s %s %s%s"
         .formatted(
             use.id(),
@@ -70,9 +71,5 @@ final class CapabilityText {
 
   private static String answer(boolean accepted) {
     return accepted ? "accepted" : "refused";
-  }
-
-  private static String millis(long nanos) {
-    return Math.ceilDiv(nanos, 1_000_000) + " ms";
   }
 }

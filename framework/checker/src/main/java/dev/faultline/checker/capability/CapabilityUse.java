@@ -1,5 +1,6 @@
 package dev.faultline.checker.capability;
 
+import dev.faultline.checker.objects.OperationValues;
 import dev.faultline.history.Operation;
 import dev.faultline.json.JsonView;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ record CapabilityUse(
     boolean accepted,
     @Nullable Long clock) {
   static CapabilityUse of(Operation op) {
-    JsonView asked = CapabilityHistory.input(op);
+    JsonView asked = OperationValues.input(op);
     JsonView altered = asked.find("alter");
     return new CapabilityUse(
         op,
@@ -29,7 +30,7 @@ record CapabilityUse(
         asked.get("verb").string(),
         asked.get("resource").string(),
         altered == null ? null : altered.string(),
-        op.ok() && CapabilityHistory.output(op).get("accepted").bool(),
+        op.ok() && OperationValues.output(op).get("accepted").bool(),
         CapabilityHistory.answered(op, "clock"));
   }
 

@@ -7,13 +7,16 @@ import dev.faultline.checker.model.Model;
 import dev.faultline.checker.model.Models;
 import dev.faultline.json.JsonView;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes {@code linearizable} with {@code {"model": ID, …}}: an id of {@link Models} and what that
  * model asks for; or register and cas-register with the value held at first, {@code "init"}; or
- * mutex.
+ * mutex. With {@code "functions": [f]} only operations of these functions are judged.
  */
 public final class LinearizableFactory implements CheckerFactory {
   @Override
@@ -33,6 +36,13 @@ public final class LinearizableFactory implements CheckerFactory {
 
   @Override
   public Checker create(String property, JsonView params) {
+    JsonView functions = params.find("functions");
+    if (functions != null) {
+      Map<String, @Nullable Object> others = new LinkedHashMap<>(params.map());
+      others.remove("functions");
+      return new SomeFunctions(
+          create(property, JsonView.of(params.place(), others)), functions.strings());
+    }
     JsonView id = params.get("model");
     JsonView given = params.find("init");
     Object init = given == null ? null : given.value();

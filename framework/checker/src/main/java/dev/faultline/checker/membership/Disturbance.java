@@ -1,5 +1,6 @@
 package dev.faultline.checker.membership;
 
+import dev.faultline.checker.objects.OperationValues;
 import dev.faultline.history.Entry;
 import dev.faultline.history.History;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ final class Disturbance {
       proven = line.time();
     } else if (line.phase() == Entry.Phase.FAILED) {
       proven = NEVER;
-    } else if (line.phase() == Entry.Phase.END && staysDown(line.value())) {
+    } else if (line.phase() == Entry.Phase.END && OperationValues.staysDown(line.value())) {
       until = NEVER;
     } else if (line.phase() == Entry.Phase.END) {
       long looked = line.value().get("backNanos") instanceof Number back ? back.longValue() : 0;
@@ -143,12 +144,6 @@ final class Disturbance {
         end = Math.max(line.time(), undone + delay());
       }
     }
-  }
-
-  /** Whether a receipt, of one node or of several, is that of a kill without a restart. */
-  private static boolean staysDown(Map<?, ?> receipt) {
-    return "stays down".equals(receipt.get("node"))
-        || receipt.values().stream().anyMatch(v -> v instanceof Map<?, ?> one && staysDown(one));
   }
 
   private boolean cuts() {

@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Makes the checkers of this package. Three have parameters: {@code bank.total} the {@code total}
- * of all accounts, and whether balances may be {@code negative}, which is false unless given;
- * {@code projection.current} and {@code channel.no-delay} {@code boundNanos}, 10 s and 1 s unless
- * given.
+ * Makes the checkers of this package. Four have parameters: {@code ids.unique} the {@code function}
+ * that gives ids, {@code generate} unless given; {@code bank.total} the {@code total} of all
+ * accounts, and whether balances may be {@code negative}, which is false unless given; {@code
+ * projection.current} and {@code channel.no-delay} {@code boundNanos}, 10 s and 1 s unless given.
  */
 public final class ObjectsFactory implements CheckerFactory {
   private static final Map<Property, Supplier<Checker>> PLAIN = new LinkedHashMap<>();
@@ -27,7 +27,7 @@ public final class ObjectsFactory implements CheckerFactory {
     PLAIN.put(SetPhantom.PROPERTY, SetPhantom::new);
     PLAIN.put(SetLinearizable.PROPERTY, SetLinearizable::new);
     PLAIN.put(CounterBounds.PROPERTY, CounterBounds::new);
-    PLAIN.put(UniqueIds.PROPERTY, UniqueIds::new);
+    PLAIN.put(UniqueIds.PROPERTY, () -> new UniqueIds("generate"));
     PLAIN.put(QueueLost.PROPERTY, QueueLost::new);
     PLAIN.put(QueueElements.PHANTOM, QueueElements::phantom);
     PLAIN.put(QueueElements.DUPLICATE, QueueElements::duplicate);
@@ -83,6 +83,10 @@ public final class ObjectsFactory implements CheckerFactory {
       JsonView total = params.find("total");
       return new BankTotal(
           total == null ? null : whole(total), negative != null && negative.bool());
+    }
+    if (property.equals(UniqueIds.PROPERTY.id()) && params.find("function") != null) {
+      params.only(Set.of("function"));
+      return new UniqueIds(params.get("function").string());
     }
     if (property.equals(ViewLag.PROPERTY.id())) {
       params.only(Set.of("boundNanos"));

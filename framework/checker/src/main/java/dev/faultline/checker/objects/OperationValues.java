@@ -10,6 +10,7 @@ import dev.faultline.history.History;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.json.Json;
+import dev.faultline.json.JsonView;
 import dev.faultline.json.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -57,6 +58,46 @@ public final class OperationValues {
         value instanceof Double || value instanceof BigDecimal
             ? Numbers.plain((Number) value)
             : value);
+  }
+
+  /** What an operation was asked with; errors of the view name its entry. */
+  public static JsonView input(Operation op) {
+    return JsonView.of("entry " + op.invoked(), op.input());
+  }
+
+  /** What an operation answered; errors of the view name its entry. */
+  public static JsonView output(Operation op) {
+    return JsonView.of("entry " + op.returned(), op.output());
+  }
+
+  /** The facts of an event; errors of the view name its entry. */
+  public static JsonView facts(Entry.Node event) {
+    return JsonView.of("entry " + event.index(), event.facts());
+  }
+
+  /** A list of at least so many elements. */
+  public static List<JsonView> row(JsonView view, int least) {
+    List<JsonView> row = view.list();
+    if (row.size() < least) {
+      throw view.error("%d elements, want %d".formatted(row.size(), least));
+    }
+    return row;
+  }
+
+  /** Whether a receipt, of one node or of several, is that of a kill without a restart. */
+  public static boolean staysDown(Map<?, ?> receipt) {
+    return "stays down".equals(receipt.get("node"))
+        || receipt.values().stream().anyMatch(v -> v instanceof Map<?, ?> one && staysDown(one));
+  }
+
+  /** Whole milliseconds, rounded up. */
+  public static String millis(long nanos) {
+    return Math.ceilDiv(nanos, 1_000_000) + " ms";
+  }
+
+  /** The step of an event, with this text. */
+  public static Witness.Step step(Entry.Node event, String text, @Nullable String remark) {
+    return new Witness.Step(event.index(), event.time(), event.time(), event.node(), text, remark);
   }
 
   public static boolean failed(Operation op) {

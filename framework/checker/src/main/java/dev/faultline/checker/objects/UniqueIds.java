@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** No id is generated twice: violated when two {@code ok} answers are equal ({@code twice}). */
-final class UniqueIds implements Checker {
+/**
+ * No id is generated twice: violated when two {@code ok} answers of the function are equal ({@code
+ * twice}).
+ */
+record UniqueIds(String function) implements Checker {
   static final Property PROPERTY = new Property("ids.unique", "no id is given out twice");
 
   @Override
@@ -24,7 +27,10 @@ final class UniqueIds implements Checker {
 
   @Override
   public List<HistoryMutation> mutations() {
-    return ValueMutations.IDS;
+    return List.of(
+        new HistoryMutation(
+            "ids given out twice",
+            (history, random) -> ValueMutations.idTwice(history, function, random)));
   }
 
   @Override
@@ -32,7 +38,7 @@ final class UniqueIds implements Checker {
     Map<@Nullable Object, Operation> first = new HashMap<>();
     long ids = 0;
     for (Operation op : history.operations()) {
-      if (!op.f().equals("generate") || !op.ok() || op.output() == null) {
+      if (!op.f().equals(function) || !op.ok() || op.output() == null) {
         continue;
       }
       ids++;

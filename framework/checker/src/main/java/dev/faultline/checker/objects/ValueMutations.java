@@ -19,8 +19,6 @@ final class ValueMutations {
           new HistoryMutation("lost adds", (history, random) -> added(history, random, -1)),
           new HistoryMutation(
               "adds counted twice", (history, random) -> added(history, random, 1)));
-  static final List<HistoryMutation> IDS =
-      List.of(new HistoryMutation("ids given out twice", ValueMutations::idTwice));
   static final List<HistoryMutation> BANK =
       List.of(new HistoryMutation("transfers of which a read shows half", ValueMutations::half));
 
@@ -44,9 +42,9 @@ final class ValueMutations {
     return HistoryMutation.answering(history, answers);
   }
 
-  private static @Nullable History idTwice(History history, RandomGenerator random) {
+  static @Nullable History idTwice(History history, String f, RandomGenerator random) {
     List<Operation> given =
-        history.operations(op -> op.ok() && op.f().equals("generate") && op.output() != null);
+        history.operations(op -> op.ok() && op.f().equals(f) && op.output() != null);
     Operation again = HistoryMutation.pick(given, random);
     Operation first =
         again == null

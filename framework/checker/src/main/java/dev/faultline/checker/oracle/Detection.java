@@ -69,6 +69,9 @@ public final class Detection {
     }
     rows.addAll(judge("views", Clusters.properties(), Clusters::views, seed));
     rows.addAll(judge("replicas", ReplicatedCounter.properties(), ReplicatedCounter::events, seed));
+    for (List<Playback.Model> models : List.of(Directories.models(), Proxies.models())) {
+      models.forEach(m -> rows.addAll(judge(m.name(), m.properties(), m::record, seed)));
+    }
     return rows;
   }
 

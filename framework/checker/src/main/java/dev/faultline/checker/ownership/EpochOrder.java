@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An assignment that began after another of its key had returned has no lower epoch. Equal epochs
- * are left to {@link OneOwnerPerEpoch}. Takes O(n log n).
+ * An assignment or write that began after another of its key had returned has no lower epoch. Equal
+ * epochs are left to {@link OneOwnerPerEpoch}. Takes O(n log n).
  */
 final class EpochOrder implements Checker {
   static final Property PROPERTY =
@@ -47,11 +47,13 @@ final class EpochOrder implements Checker {
         return new Verdict.Invalid(
             "older-epoch",
             new Witness(
-                "%s was assigned %s under epoch %s, after it had been assigned %s under epoch %s."
+                "%s was %s %s under epoch %s, after it had been %s %s under epoch %s."
                     .formatted(
                         one.key(),
+                        one.verb(),
                         one.recipient(),
                         one.epoch(),
+                        highest.verb(),
                         highest.recipient(),
                         highest.epoch()),
                 List.of(highest.step(null), one.step("later, with a lower epoch"))));
@@ -62,6 +64,6 @@ final class EpochOrder implements Checker {
 
   @Override
   public List<HistoryMutation> mutations() {
-    return List.of(Ownership.reusedEpochs("assignments by a stale leader"));
+    return List.of(Ownership.reusedEpochs("epochs of a stale leader or owner"));
   }
 }

@@ -37,8 +37,9 @@ final class OneOwnerPerEpoch implements Checker {
         return new Verdict.Invalid(
             "two-owners",
             new Witness(
-                "%s has two owners under epoch %s: it was assigned %s, and %s."
-                    .formatted(one.key(), one.epoch(), first.recipient(), one.recipient()),
+                "%s has two owners under epoch %s: it was %s %s, and %s."
+                    .formatted(
+                        one.key(), one.epoch(), first.verb(), first.recipient(), one.recipient()),
                 List.of(first.step(null), one.step("the same epoch, another owner"))));
       }
     }

@@ -20,16 +20,22 @@ import org.jspecify.annotations.Nullable;
  */
 record Ownership(Operation op, @Nullable Object owner, Number epoch) {
   private static boolean proves(Operation op) {
-    return op.ok() && op.f().equals("assign");
+    return op.ok() && (op.f().equals("assign") || (isWrite(op) && op.output() instanceof Map));
+  }
+
+  /** An {@code assign} names the owner in its input; a {@code write} is answered by its owner. */
+  private static boolean isWrite(Operation op) {
+    return op.f().equals("write");
   }
 
   /** Null if the operation proves none. */
   static @Nullable Ownership of(Operation op) {
-    Number epoch =
-        proves(op) && op.output() instanceof Map<?, ?> answer
-            ? OperationValues.whole(answer.get("epoch"))
-            : null;
-    return epoch == null ? null : new Ownership(op, OperationValues.plain(op.input()), epoch);
+    if (!proves(op) || !(op.output() instanceof Map<?, ?> answer)) {
+      return null;
+    }
+    Number epoch = OperationValues.whole(answer.get("epoch"));
+    Object owner = isWrite(op) ? answer.get("owner") : op.input();
+    return epoch == null ? null : new Ownership(op, OperationValues.plain(owner), epoch);
   }
 
   /** A rule about one key. */
@@ -47,8 +53,8 @@ record Ownership(Operation op, @Nullable Object owner, Number epoch) {
         keys.computeIfAbsent(op.key(), k -> new ArrayList<>()).add(one);
       } else if (proves(op)) {
         return new Verdict.Unknown(
-            "entry %d: assign answered %s"
-                .formatted(op.returned(), OperationValues.json(op.output())),
+            "entry %d: %s answered %s"
+                .formatted(op.returned(), op.f(), OperationValues.json(op.output())),
             "answer with {epoch: a whole number}");
       }
     }
@@ -92,14 +98,22 @@ record Ownership(Operation op, @Nullable Object owner, Number epoch) {
     return op.key() == null ? "The key" : "Key " + op.key();
   }
 
-  /** Such as {@code to "o7" by n1}. */
+  /** Completes "the key was …". */
+  String verb() {
+    return isWrite(op) ? "written" : "assigned";
+  }
+
+  /** Such as {@code to "o7" by n1}, or of a write {@code at o2}. */
   String recipient() {
+    if (isWrite(op)) {
+      return "at " + owner;
+    }
     Object leader = op.output() instanceof Map<?, ?> answer ? answer.get("leader") : null;
     return "to " + OperationValues.json(owner) + (leader == null ? "" : " by " + leader);
   }
 
   Witness.Step step(@Nullable String remark) {
     String key = op.key() == null ? "" : op.key() + " ";
-    return Witness.Step.of(op, "assign " + key + recipient() + ", epoch " + epoch, remark);
+    return Witness.Step.of(op, op.f() + " " + key + recipient() + ", epoch " + epoch, remark);
   }
 }

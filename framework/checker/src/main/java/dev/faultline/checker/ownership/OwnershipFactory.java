@@ -11,13 +11,15 @@ import java.util.Set;
 public final class OwnershipFactory implements CheckerFactory {
   @Override
   public List<Property> properties() {
-    return List.of(OneOwnerPerEpoch.PROPERTY, EpochOrder.PROPERTY);
+    return List.of(
+        OneOwnerPerEpoch.PROPERTY, EpochOrder.PROPERTY, ShardMaps.PROPERTY, Scans.PROPERTY);
   }
 
   @Override
   public Checker create(String property, JsonView params) {
     params.only(Set.of());
-    for (Checker checker : List.of(new OneOwnerPerEpoch(), new EpochOrder())) {
+    for (Checker checker :
+        List.of(new OneOwnerPerEpoch(), new EpochOrder(), ShardMaps.checker(), Scans.checker())) {
       if (checker.property().id().equals(property)) {
         return checker;
       }

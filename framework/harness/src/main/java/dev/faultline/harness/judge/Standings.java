@@ -32,6 +32,10 @@ final class Standings {
           "conv.one-leader");
 
   private static final String LIVENESS = "live.";
+
+  /** A liveness rule that goes by the times at which faults really began and ended. */
+  private static final String AVAILABLE = "live.available";
+
   private static final String STALENESS = "stale.";
 
   private final RunSpec run;
@@ -86,7 +90,7 @@ final class Standings {
   /** Whether a violation is legal under a fault that is larger than planned. */
   static boolean byMagnitude(String property) {
     return BY_MAGNITUDE.contains(property)
-        || property.startsWith(LIVENESS)
+        || (property.startsWith(LIVENESS) && !property.equals(AVAILABLE))
         || property.startsWith(STALENESS);
   }
 

@@ -1,0 +1,142 @@
+package dev.faultline.checker.content;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store that keeps equal chunks once, and collects those that no object refers to. An object is
+ * written as the list of its chunks, and deleted by writing null. Each rule takes O(n), the second
+ * for each {@code usage}.
+ */
+final class Chunks {
+  private Chunks() {}
+
+  /** Examined are the reads that found an object. */
+  static Checker intact() {
+    return new Rule(
+        new Property(
+            "chunks.intact", "an object is read as it was written, with all of its chunks"),
+        (history, budget) -> intact(history),
+        HistoryMutation.ofListAnswers(
+            "reads that lack a chunk", "read", HistoryMutation::withoutOne));
+  }
+
+  /** Examined are the listings after a collection that no write overlaps. */
+  static Checker collected() {
+    return new Rule(
+        new Property(
+            "chunks.collected", "after a collection each chunk is stored once, and none in vain"),
+        Chunks::collected,
+        HistoryMutation.ofListAnswers(
+            "chunks that are stored twice", "usage", HistoryMutation::withOneTwice));
+  }
+
+  private static List<Operation> writes(History history) {
+    return history.operations(op -> op.f().equals("write") && !OperationValues.failed(op));
+  }
+
+  private static Verdict intact(History history) {
+    Map<List<?>, Operation> written = new HashMap<>();
+    writes(history).forEach(op -> written.putIfAbsent(Arrays.asList(op.key(), op.input()), op));
+    List<Operation> reads =
+        history.operations(op -> op.ok() && op.f().equals("read") && op.output() != null);
+    for (Operation read : reads) {
+      Operation write = written.get(Arrays.asList(read.key(), read.output()));
+      if (write == null || read.precedes(write)) {
+        List<JsonView> chunks = OperationValues.output(read).list();
+        boolean missing = chunks.stream().anyMatch(chunk -> chunk.value() == null);
+        Stream<Witness.Step> source =
+            writes(history).stream()
+                .filter(op -> missing && isSource(op, read, chunks))
+                .limit(1)
+                .map(op -> OperationValues.step(op, null));
+        return Rule.broken(
+            missing ? "missing-chunk" : "other-content",
+            (missing
+                    ? "Object %s refers to a chunk that is gone."
+                    : "Object %s was read with a content that nobody had written.")
+                .formatted(read.key()),
+            Stream.concat(source, Stream.of(OperationValues.step(read, "not what was written")))
+                .toArray(Witness.Step[]::new));
+      }
+    }
+    return new Verdict.Valid(reads.size());
+  }
+
+  /** Whether a write has all chunks that the read has found, for the witness. */
+  private static boolean isSource(Operation write, Operation read, List<JsonView> chunks) {
+    return Objects.equals(write.key(), read.key())
+        && write.input() instanceof List<?> content
+        && chunks.stream()
+            .allMatch(chunk -> chunk.value() == null || content.contains(chunk.value()));
+  }
+
+  private static Verdict collected(History history, Budget budget) {
+    List<Operation> writes = writes(history);
+    List<Operation> collections = history.operations(op -> op.ok() && op.f().equals("collect"));
+    long examined = 0;
+    for (Operation usage : history.operations(op -> op.ok() && op.f().equals("usage"))) {
+      Operation collection =
+          collections.reversed().stream().filter(op -> op.precedes(usage)).findFirst().orElse(null);
+      List<Operation> before = writes.stream().filter(op -> !usage.precedes(op)).toList();
+      if (collection == null
+          || before.stream().anyMatch(op -> op.ok() && !op.precedes(collection))) {
+        continue;
+      }
+      Verdict spent = OperationValues.exhausted(budget, examined++);
+      Verdict verdict = spent != null ? spent : waste(before, collection, usage);
+      if (verdict != null) {
+        return verdict;
+      }
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  /** A write with an unknown outcome may store its chunks at any time, so these are not judged. */
+  private static @Nullable Verdict waste(
+      List<Operation> writes, Operation collection, Operation usage) {
+    Map<@Nullable Object, Operation> latest = new HashMap<>();
+    writes.stream().filter(Operation::ok).forEach(op -> latest.put(op.key(), op));
+    Set<@Nullable Object> live = new HashSet<>();
+    Set<@Nullable Object> uncertain = new HashSet<>();
+    for (Operation write : writes) {
+      if (write.input() instanceof List<?> chunks
+          && !write.precedes(latest.getOrDefault(write.key(), write))) {
+        (write.ok() ? live : uncertain).addAll(chunks);
+      }
+    }
+    Set<String> stored = new HashSet<>();
+    for (String chunk : OperationValues.output(usage).strings()) {
+      if (!uncertain.contains(chunk) && !(live.contains(chunk) && stored.add(chunk))) {
+        boolean twice = live.contains(chunk);
+        return Rule.broken(
+            twice ? "stored-twice" : "garbage",
+            (twice
+                    ? "Chunk %s is stored twice."
+                    : "Chunk %s is still stored, and no object refers to it.")
+                .formatted(chunk),
+            OperationValues.step(collection, null),
+            OperationValues.step(usage, "has " + chunk));
+      }
+    }
+    return null;
+  }
+}

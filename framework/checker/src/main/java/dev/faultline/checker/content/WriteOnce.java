@@ -1,0 +1,153 @@
+package dev.faultline.checker.content;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A code stands for one URL for ever: each code is a linearizable register that is written once.
+ * Every answer that shows a code with its URL is evidence. All evidence of a code names the same
+ * URL, which somebody had submitted, and after it no answer says that the code is unknown. Examined
+ * is the evidence. Takes O(n), and O(codes) for each {@code list}.
+ */
+final class WriteOnce {
+  static final Property PROPERTY =
+      new Property("code.write-once", "a code that was given out resolves to its one URL for ever");
+
+  private record Evidence(Operation op, String code, String url) {
+    Witness.Step step(@Nullable String remark) {
+      return op.f().equals("list")
+          ? Witness.Step.of(op, "list has %s → %s".formatted(code, url), remark)
+          : OperationValues.step(op, remark);
+    }
+  }
+
+  private WriteOnce() {}
+
+  static Checker checker() {
+    return new Rule(
+        PROPERTY,
+        WriteOnce::check,
+        resolving("codes that resolve to nothing", null),
+        resolving("codes that resolve to another URL", "elsewhere"));
+  }
+
+  private static List<Evidence> evidence(Operation op) {
+    if (!op.ok() || op.output() == null) {
+      return List.of();
+    }
+    JsonView answer = OperationValues.output(op);
+    return switch (op.f()) {
+      case "shorten" ->
+          List.of(new Evidence(op, answer.string(), OperationValues.input(op).string()));
+      case "alias", "resolve" ->
+          List.of(new Evidence(op, String.valueOf(op.key()), answer.string()));
+      case "list" ->
+          answer.list().stream()
+              .map(row -> OperationValues.row(row, 2))
+              .map(row -> new Evidence(op, row.get(0).string(), row.get(1).string()))
+              .toList();
+      default -> List.of();
+    };
+  }
+
+  private static Verdict check(History history, Budget budget) {
+    // The first submission of each URL: for any code, or as an alias for one.
+    Map<List<?>, Operation> submitted = new HashMap<>();
+    for (Operation op : history.operations(op -> !OperationValues.failed(op))) {
+      if (op.f().equals("shorten") || op.f().equals("alias")) {
+        submitted.putIfAbsent(
+            Arrays.asList(op.f().equals("alias") ? String.valueOf(op.key()) : null, op.input()),
+            op);
+      }
+    }
+    Map<String, Evidence> earliest = new LinkedHashMap<>();
+    long examined = 0;
+    for (Operation op : history.operations()) {
+      for (Evidence one : evidence(op)) {
+        examined++;
+        Evidence other = earliest.getOrDefault(one.code(), one);
+        if (!other.url().equals(one.url())) {
+          return Rule.broken(
+              "two-urls",
+              "The code %s stands for %s, and for %s."
+                  .formatted(one.code(), other.url(), one.url()),
+              other.step(null),
+              one.step("the same code, another URL"));
+        }
+        if (Stream.of(null, one.code())
+            .map(code -> submitted.get(Arrays.asList(code, one.url())))
+            .allMatch(source -> source == null || op.precedes(source))) {
+          return Rule.broken(
+              "phantom",
+              "The code %s stands for %s, which nobody had submitted for it."
+                  .formatted(one.code(), one.url()),
+              one.step("never submitted"));
+        }
+        earliest.put(one.code(), other.op().returned() <= op.returned() ? other : one);
+      }
+    }
+    for (Operation op : history.operations(Operation::ok)) {
+      Verdict spent = OperationValues.exhausted(budget, examined);
+      Verdict verdict = spent != null ? spent : lost(op, earliest);
+      if (verdict != null) {
+        return verdict;
+      }
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  private static @Nullable Verdict lost(Operation op, Map<String, Evidence> earliest) {
+    Set<String> unknown = new LinkedHashSet<>();
+    if (op.f().equals("list")) {
+      unknown.addAll(earliest.keySet());
+      evidence(op).forEach(one -> unknown.remove(one.code()));
+    } else if (op.f().equals("resolve") && op.output() == null) {
+      unknown.add(String.valueOf(op.key()));
+    }
+    for (String code : unknown) {
+      Evidence known = earliest.get(code);
+      if (known != null && known.op().precedes(op)) {
+        return Rule.broken(
+            "lost",
+            "The code %s was unknown after it had stood for %s.".formatted(code, known.url()),
+            known.step(null),
+            OperationValues.step(op, "does not know " + code));
+      }
+    }
+    return null;
+  }
+
+  private static HistoryMutation resolving(String what, @Nullable String url) {
+    return new HistoryMutation(
+        what,
+        (history, random) -> {
+          Operation resolve =
+              HistoryMutation.pick(
+                  history.operations(
+                      op -> op.ok() && op.f().equals("resolve") && op.output() != null),
+                  random);
+          return resolve == null
+              ? null
+              : HistoryMutation.answering(history, Collections.singletonMap(resolve, url));
+        });
+  }
+}

@@ -1,0 +1,101 @@
+package dev.faultline.checker.crawl;
+
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.history.Entry;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a crawl has left behind.
+ *
+ * @param results the last answer of {@code results}
+ * @param pending the URLs that it names as not fetched yet
+ * @param fetches what the origin has served, each request once
+ */
+record Crawl(Operation results, List<Page> pages, List<String> pending, List<Fetch> fetches) {
+  /**
+   * A stored result.
+   *
+   * @param url as the origin has named it, if it has
+   * @param token of the lease under which it was fetched
+   * @param expiries how many leases of the URL have run out
+   */
+  record Page(String url, long token, long expiries) {}
+
+  /**
+   * The origin's event {@code fetched}.
+   *
+   * @param url in its canonical form, {@code host/path}
+   */
+  record Fetch(Entry.Node event, String url, long token) {
+    JsonView fact(String name) {
+      return OperationValues.facts(event).get(name);
+    }
+
+    String host() {
+      return url.split("/", 2)[0];
+    }
+
+    Witness.Step step(@Nullable String remark) {
+      return OperationValues.step(event, "serves %s, lease %d".formatted(url, token), remark);
+    }
+  }
+
+  /** Applies a rule to the crawl of a history; without results nothing can be said. */
+  static Verdict check(History history, BiFunction<History, Crawl, Verdict> rule) {
+    List<Operation> results = history.operations(op -> op.ok() && op.f().equals("results"));
+    if (!results.isEmpty()) {
+      return rule.apply(history, of(history, results.getLast()));
+    }
+    return history.operations().stream().noneMatch(op -> op.f().equals("seed"))
+        ? new Verdict.Valid(0)
+        : Verdict.Unknown.unread("nobody has read the results", "read them at the end of the run");
+  }
+
+  private static Crawl of(History history, Operation results) {
+    List<Fetch> fetches = fetches(history);
+    Map<Long, String> urls = new HashMap<>();
+    fetches.forEach(fetch -> urls.put(fetch.token(), fetch.url()));
+    JsonView answer = OperationValues.output(results);
+    List<Page> pages = new ArrayList<>();
+    for (JsonView page : answer.get("pages").list()) {
+      List<JsonView> row = OperationValues.row(page, 3);
+      long token = row.get(1).integer();
+      pages.add(
+          new Page(urls.getOrDefault(token, row.get(0).string()), token, row.get(2).integer()));
+    }
+    return new Crawl(results, pages, answer.get("pending").strings(), fetches);
+  }
+
+  static List<Fetch> fetches(History history) {
+    Map<String, Fetch> byRequest = new LinkedHashMap<>();
+    for (Entry.Node event : history.nodeEvents()) {
+      if (event.name().equals("fetched")) {
+        JsonView facts = OperationValues.facts(event);
+        byRequest.putIfAbsent(
+            facts.get("request").string(),
+            new Fetch(event, facts.get("url").string(), facts.get("token").integer()));
+      }
+    }
+    return List.copyOf(byRequest.values());
+  }
+
+  List<Fetch> fetchesOf(String url) {
+    return fetches.stream().filter(fetch -> fetch.url().equals(url)).toList();
+  }
+
+  Witness.Step step(String remark) {
+    return Witness.Step.of(
+        results, "results: %d pages, %d pending".formatted(pages.size(), pending.size()), remark);
+  }
+}

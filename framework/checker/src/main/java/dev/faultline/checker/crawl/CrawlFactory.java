@@ -1,0 +1,34 @@
+package dev.faultline.checker.crawl;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.CheckerFactory;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.objects.Drift;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.json.JsonView;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Makes the checkers of this package. {@code crawl.polite} takes {@code delayNanos} and {@code
+ * driftPpm}, both 0 unless given.
+ */
+public final class CrawlFactory implements CheckerFactory {
+  @Override
+  public List<Property> properties() {
+    return List.of(CrawlRules.COMPLETE, CrawlRules.ONCE, CrawlRules.POLITE);
+  }
+
+  @Override
+  public Checker create(String property, JsonView params) {
+    boolean polite = property.equals(CrawlRules.POLITE.id());
+    params.only(polite ? Set.of("delayNanos", Drift.PARAMETER) : Set.of());
+    return switch (property) {
+      case "crawl.complete" -> CrawlRules.complete();
+      case "crawl.once" -> CrawlRules.once();
+      case "crawl.polite" ->
+          CrawlRules.polite(Rule.parameter(params, "delayNanos", 0), Drift.of(params));
+      default -> throw params.error("no property '" + property + "' here");
+    };
+  }
+}

@@ -1,0 +1,194 @@
+package dev.faultline.checker.crawl;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.objects.Drift;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of a {@link Crawl}. Examined are its pages. Each rule takes O(n). */
+final class CrawlRules {
+  static final Property COMPLETE =
+      new Property(
+          "crawl.complete", "every URL that is reachable from a seed is fetched and stored");
+  static final Property ONCE =
+      new Property(
+          "crawl.once", "a URL has one result, and is fetched again only after its lease ran out");
+  static final Property POLITE =
+      new Property(
+          "crawl.polite", "fetches of a host keep their distance, and avoid disallowed paths");
+
+  private CrawlRules() {}
+
+  static Checker complete() {
+    return new Rule(
+        COMPLETE,
+        (history, budget) -> Crawl.check(history, CrawlRules::complete),
+        pages("lost pages", HistoryMutation::withoutOne));
+  }
+
+  private static Verdict complete(History history, Crawl crawl) {
+    Map<String, Crawl.Fetch> served = new HashMap<>();
+    crawl.fetches().forEach(fetch -> served.putIfAbsent(fetch.url(), fetch));
+    Set<String> stored = new HashSet<>();
+    crawl.pages().forEach(page -> stored.add(page.url()));
+    // Each URL that was reached, with what leads to it.
+    Map<String, Supplier<Witness.Step>> reached = new HashMap<>();
+    for (Operation seed :
+        history.operations(
+            op -> op.ok() && op.f().equals("seed") && op.precedes(crawl.results()))) {
+      reached.put(OperationValues.input(seed).string(), () -> OperationValues.step(seed, null));
+    }
+    Deque<String> next = new ArrayDeque<>(new TreeSet<>(reached.keySet()));
+    while (!next.isEmpty()) {
+      String url = next.remove();
+      Crawl.Fetch fetch = served.get(url);
+      if (!stored.contains(url) && !crawl.pending().contains(url)) {
+        return Rule.broken(
+            "lost-url",
+            "The URL %s is reachable, and is neither stored nor waiting to be fetched."
+                .formatted(url),
+            Objects.requireNonNull(reached.get(url)).get(),
+            crawl.step("without " + url));
+      }
+      if (stored.contains(url) && fetch != null) {
+        for (String link : fetch.fact("links").strings()) {
+          if (reached.putIfAbsent(link, () -> fetch.step("links to " + link)) == null) {
+            next.add(link);
+          }
+        }
+      }
+    }
+    return crawl.pending().isEmpty()
+        ? new Verdict.Valid(reached.size())
+        : Verdict.Unknown.unread(
+            "%d URLs were still waiting at the end, such as %s"
+                .formatted(crawl.pending().size(), crawl.pending().getFirst()),
+            "lower --rate, or see nodes/*/ for why the crawl does not go on");
+  }
+
+  static Checker once() {
+    return new Rule(
+        ONCE,
+        (history, budget) -> Crawl.check(history, (unused, crawl) -> once(crawl)),
+        pages("pages that are stored twice", HistoryMutation::withOneTwice));
+  }
+
+  private static Verdict once(Crawl crawl) {
+    Map<String, Crawl.Page> stored = new HashMap<>();
+    for (Crawl.Page page : crawl.pages()) {
+      Crawl.Page first = stored.putIfAbsent(page.url(), page);
+      if (first != null) {
+        return broken(
+            "stored-twice",
+            "The URL %s has two results, stored under leases %d and %d."
+                .formatted(page.url(), first.token(), page.token()),
+            crawl,
+            page.url(),
+            "has it twice");
+      }
+    }
+    Map<String, Long> fetched = new HashMap<>();
+    for (Crawl.Fetch fetch : crawl.fetches()) {
+      Crawl.Page page = stored.get(fetch.url());
+      long times = fetched.merge(fetch.url(), 1L, Long::sum);
+      if (page != null && times > 1 + page.expiries()) {
+        return broken(
+            "fetched-again",
+            "The URL %s was fetched %d times, and %d of its leases ran out."
+                .formatted(page.url(), times, page.expiries()),
+            crawl,
+            page.url(),
+            "too few expiries");
+      }
+    }
+    return new Verdict.Valid(stored.size());
+  }
+
+  private static Verdict broken(
+      String clause, String sentence, Crawl crawl, String url, String remark) {
+    Stream<Witness.Step> fetches = crawl.fetchesOf(url).stream().map(fetch -> fetch.step(null));
+    return Rule.broken(
+        clause,
+        sentence,
+        Stream.concat(fetches, Stream.of(crawl.step(remark))).toArray(Witness.Step[]::new));
+  }
+
+  static Checker polite(long delay, Drift drift) {
+    return new Rule(
+        POLITE,
+        (history, budget) -> Crawl.check(history, (unused, crawl) -> polite(crawl, delay, drift)),
+        new HistoryMutation("fetches of disallowed paths", CrawlRules::disallowed));
+  }
+
+  /** A fetch whose lease ran out may come at any time, so only those with a result are spaced. */
+  private static Verdict polite(Crawl crawl, long delay, Drift drift) {
+    Set<Long> tokens = new HashSet<>();
+    crawl.pages().forEach(page -> tokens.add(page.token()));
+    Map<List<Object>, Crawl.Fetch> latest = new HashMap<>();
+    for (Crawl.Fetch fetch : crawl.fetches()) {
+      if (!fetch.fact("allowed").bool()) {
+        return Rule.broken(
+            "disallowed",
+            "The disallowed URL %s was fetched.".formatted(fetch.url()),
+            fetch.step("disallowed"));
+      }
+      // The clock of an origin that has restarted cannot be compared with its earlier one.
+      List<Object> place = List.of(fetch.host(), fetch.event().node(), fetch.event().incarnation());
+      Crawl.Fetch before = tokens.contains(fetch.token()) ? latest.put(place, fetch) : null;
+      long gap =
+          before == null
+              ? Long.MAX_VALUE
+              : fetch.fact("at").integer() - before.fact("at").integer();
+      if (before != null && gap < drift.measured(delay)) {
+        return Rule.broken(
+            "too-soon",
+            "Host %s was fetched twice within %s; its delay is %s."
+                .formatted(
+                    fetch.host(), OperationValues.millis(gap), OperationValues.millis(delay)),
+            before.step(null),
+            fetch.step("too soon"));
+      }
+    }
+    return new Verdict.Valid(crawl.fetches().size());
+  }
+
+  private static HistoryMutation pages(
+      String what, BiFunction<List<?>, RandomGenerator, List<?>> change) {
+    return new HistoryMutation(
+        what,
+        (history, random) -> {
+          List<Operation> results = history.operations(op -> op.ok() && op.f().equals("results"));
+          return results.isEmpty()
+              ? null
+              : HistoryMutation.changingField(
+                  history, results.getLast(), "pages", pages -> change.apply(pages, random));
+        });
+  }
+
+  private static @Nullable History disallowed(History history, RandomGenerator random) {
+    Crawl.Fetch fetch = HistoryMutation.pick(Crawl.fetches(history), random);
+    return fetch == null
+        ? null
+        : HistoryMutation.changingFact(history, fetch.event(), "allowed", false);
+  }
+}

@@ -1,0 +1,27 @@
+package dev.faultline.checker.linear;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.history.History;
+import java.util.List;
+
+/** A checker that sees only the operations of some functions, for workloads that have more. */
+record SomeFunctions(Checker checker, List<String> functions) implements Checker {
+  @Override
+  public Property property() {
+    return checker.property();
+  }
+
+  @Override
+  public Verdict check(History history, Budget budget) {
+    return checker.check(history.only(op -> functions.contains(op.f())), budget);
+  }
+
+  @Override
+  public List<HistoryMutation> mutations() {
+    return checker.mutations();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.faultline.checker.resilience;
+
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.history.Entry;
+import dev.faultline.history.History;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time during which a fault may have kept nodes from serving or from reaching each other.
+ *
+ * @param proven when its receipt came; never, if it has none
+ * @param links what it hits: both ends of each link, or each node by itself
+ */
+record Outage(String kind, long start, long proven, long end, List<List<String>> links) {
+  private static final long NEVER = Long.MAX_VALUE;
+
+  /** All of a history. Wrong clocks are none: they excuse nothing. */
+  static List<Outage> of(History history) {
+    Map<String, Outage> faults = new LinkedHashMap<>();
+    for (Entry.Fault line : history.faults()) {
+      if (line.phase() == Entry.Phase.START && !line.kind().startsWith("clock")) {
+        faults.put(
+            line.fault(), new Outage(line.kind(), line.time(), NEVER, NEVER, links(line.value())));
+      } else if (line.phase() == Entry.Phase.EFFECT) {
+        faults.computeIfPresent(line.fault(), (id, begun) -> begun.with(line.time(), begun.end));
+      } else if (line.phase() == Entry.Phase.END && !OperationValues.staysDown(line.value())) {
+        faults.computeIfPresent(line.fault(), (id, begun) -> begun.with(begun.proven, line.time()));
+      }
+    }
+    List<Outage> all = new ArrayList<>(faults.values());
+    for (Entry.Node event : history.nodeEvents()) {
+      if (event.name().equals("crashed")) {
+        all.add(new Outage("crash", event.time(), NEVER, NEVER, List.of(List.of(event.node()))));
+      } else if (event.name().equals("phase") && "heal".equals(event.facts().get("name"))) {
+        // From here on the harness may keep nodes cut off without a fault's line.
+        all.add(new Outage("heal", event.time(), NEVER, NEVER, List.of()));
+      }
+    }
+    return all;
+  }
+
+  private static List<List<String>> links(Map<String, @Nullable Object> facts) {
+    if (facts.get("links") instanceof List<?> links) {
+      return links.stream().map(link -> List.of(String.valueOf(link).split("→", 2))).toList();
+    }
+    if (facts.get("nodes") instanceof List<?> nodes) {
+      return nodes.stream().map(node -> List.of(String.valueOf(node))).toList();
+    }
+    return facts.get("node") instanceof String node ? List.of(List.of(node)) : List.of();
+  }
+
+  private Outage with(long provenAt, long endedAt) {
+    return new Outage(kind, start, provenAt, endedAt, links);
+  }
+
+  /** Whether it ends the process of this node; of any, if the node is null. */
+  boolean restarts(@Nullable String node) {
+    return (kind.startsWith("kill") || kind.equals("stop") || kind.equals("crash"))
+        && (node == null || links.isEmpty() || links.contains(List.of(node)));
+  }
+
+  boolean overlaps(long from, long to) {
+    return start <= to && from <= end;
+  }
+
+  /**
+   * Whether the other nodes see it as the loss of some of these nodes. A link that is only slow or
+   * lossy is no such loss, since no health check tells it reliably.
+   */
+  boolean isLossOf(List<String> nodes) {
+    boolean clean = kind.startsWith("kill") || List.of("stop", "pause", "partition").contains(kind);
+    return clean
+        && !links.isEmpty()
+        && links.stream().noneMatch(ends -> Collections.disjoint(ends, nodes));
+  }
+}

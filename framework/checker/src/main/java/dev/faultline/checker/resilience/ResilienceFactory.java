@@ -1,0 +1,38 @@
+package dev.faultline.checker.resilience;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.CheckerFactory;
+import dev.faultline.checker.Property;
+import dev.faultline.json.JsonView;
+import java.util.List;
+
+/** Makes the checkers of this package; {@code docs/checkers.md} lists their parameters. */
+public final class ResilienceFactory implements CheckerFactory {
+  @Override
+  public List<Property> properties() {
+    return List.of(
+        Availability.PROPERTY,
+        BreakerProtection.PROPERTY,
+        BreakerRecovery.PROPERTY,
+        Retries.AT_MOST_ONCE,
+        Retries.BOUNDED,
+        Retries.DEADLINE,
+        Routing.PROPERTY,
+        Resumption.PROPERTY);
+  }
+
+  @Override
+  public Checker create(String property, JsonView params) {
+    return switch (property) {
+      case "live.available" -> Availability.checker(params);
+      case "breaker.protects" -> BreakerProtection.checker(BreakerPolicy.of(params));
+      case "breaker.recovers" -> BreakerRecovery.checker(BreakerPolicy.of(params));
+      case "retry.at-most-once" -> Retries.atMostOnce(params);
+      case "retry.bounded" -> Retries.bounded(params);
+      case "retry.deadline" -> Retries.deadline(params);
+      case "mesh.routing" -> Routing.checker(params);
+      case "flow.resumes" -> Resumption.checker(params);
+      default -> throw params.error("no property '" + property + "' here");
+    };
+  }
+}

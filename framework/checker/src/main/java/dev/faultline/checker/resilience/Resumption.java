@@ -1,0 +1,99 @@
+package dev.faultline.checker.resilience;
+
+import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.Entry;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A producer that waits for room is woken when the queue accepts again. An accepted {@code enqueue}
+ * and an empty {@code dequeue} prove that it does. An {@code await} that began at least the bound
+ * before such a proof must return within the bound after it, unless a fault came between. Examined
+ * are the waits with a proof. Takes O(n) for each wait, in the operations of its queue.
+ */
+record Resumption(long bound, long recovery) {
+  static final Property PROPERTY =
+      new Property(
+          "flow.resumes", "waiting producers go on once a queue has drained to its low mark");
+
+  static Checker checker(JsonView params) {
+    params.only(Set.of("boundNanos", "recoveryNanos"));
+    Resumption rule =
+        new Resumption(
+            Rule.parameter(params, "boundNanos", 1_000_000_000),
+            Rule.parameter(params, "recoveryNanos", 1_000_000_000));
+    return new Rule(
+        PROPERTY, rule::check, new HistoryMutation("lost wake-ups", Resumption::neverWoken));
+  }
+
+  private Verdict check(History history, Budget budget) {
+    List<Outage> outages = Outage.of(history);
+    ToLongFunction<Operation> ends = Availability.ends(history);
+    long examined = 0;
+    for (List<Operation> ofKey : OperationValues.byKey(history).values()) {
+      for (Operation wait : ofKey) {
+        Operation proof = wait.f().equals("await") ? proof(ofKey, wait) : null;
+        if (proof == null) {
+          continue;
+        }
+        long due = proof.returnTime() + bound;
+        if (outages.stream()
+            .anyMatch(outage -> outage.overlaps(wait.invokeTime() - recovery, due))) {
+          continue;
+        }
+        if (ends.applyAsLong(wait) > due && history.duration() > due) {
+          return Rule.broken(
+              "not-woken",
+              "A producer still waited %s after queue %s had drained to its low mark."
+                  .formatted(OperationValues.millis(bound), wait.key()),
+              OperationValues.step(wait, "not woken"),
+              OperationValues.step(proof, "the queue has drained"));
+        }
+        examined += wait.ok() ? 1 : 0;
+      }
+      Verdict spent = OperationValues.exhausted(budget, examined);
+      if (spent != null) {
+        return spent;
+      }
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  private @Nullable Operation proof(List<Operation> ofKey, Operation wait) {
+    return ofKey.stream()
+        .filter(op -> op.ok() && op.invokeTime() - wait.invokeTime() >= bound)
+        .filter(op ->
+            op.f().equals("enqueue")
+                ? !Boolean.FALSE.equals(op.output())
+                : op.f().equals("dequeue") && op.output() == null)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The wait stays open to the end, so its process does nothing more. */
+  private static @Nullable History neverWoken(History history, RandomGenerator random) {
+    Operation wait =
+        HistoryMutation.pick(history.operations(op -> op.ok() && op.f().equals("await")), random);
+    return wait == null
+        ? null
+        : History.of(
+            history.entries().stream()
+                .filter(entry ->
+                    !(entry instanceof Entry.Op line
+                        && line.process() == wait.process()
+                        && line.index() > wait.invoked()))
+                .toList());
+  }
+}

@@ -1,0 +1,189 @@
+package dev.faultline.checker.resilience;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.Witness;
+import dev.faultline.checker.objects.Drift;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a proxy may send to its backends for one request. Attempts are told apart by their numbers,
+ * so a message that the network has doubled is no retry. Examined are the arrivals that a rule is
+ * about. Each rule takes O(n).
+ */
+final class Retries {
+  static final Property AT_MOST_ONCE =
+      new Property("retry.at-most-once", "a request that is not idempotent is never retried");
+  static final Property BOUNDED =
+      new Property("retry.bounded", "retries stay within the limit of a request and the budget");
+  static final Property DEADLINE =
+      new Property("retry.deadline", "a retry gets only the time that is left of the deadline");
+
+  private static final String ATTEMPT = "attempt";
+  private static final String REMAINING = "remaining";
+
+  private Retries() {}
+
+  static Checker atMostOnce(JsonView params) {
+    params.only(Set.of());
+    return new Rule(
+        AT_MOST_ONCE,
+        (history, budget) -> atMostOnce(history),
+        new HistoryMutation(
+            "posts that are sent again",
+            (history, random) -> {
+              Arrival post = HistoryMutation.pick(posts(history), random);
+              return post == null
+                  ? null
+                  : HistoryMutation.withEventAfter(
+                      history,
+                      post.event().index(),
+                      post.event().node(),
+                      "request",
+                      Map.of("id", post.id(), ATTEMPT, post.fact(ATTEMPT) + 1));
+            }));
+  }
+
+  private static List<Arrival> posts(History history) {
+    return Arrival.of(history).stream().filter(one -> one.op().f().equals("post")).toList();
+  }
+
+  private static Verdict atMostOnce(History history) {
+    Map<Integer, Arrival> first = new HashMap<>();
+    for (Arrival post : posts(history)) {
+      if (OperationValues.failed(post.op())) {
+        return Rule.broken(
+            "failed-but-applied",
+            "Post %s reached a backend, and its caller was told that it had not."
+                .formatted(post.id()),
+            Arrival.step(post.op(), null),
+            attempt(post, "takes effect"));
+      }
+      Arrival earlier = first.putIfAbsent(post.op().id(), post);
+      if (earlier != null && earlier.fact(ATTEMPT) != post.fact(ATTEMPT)) {
+        return Rule.broken(
+            "applied-twice",
+            "Post %s, which is not idempotent, reached the backends twice.".formatted(post.id()),
+            Arrival.step(post.op(), null),
+            attempt(earlier, null),
+            attempt(post, "a second effect"));
+      }
+    }
+    return new Verdict.Valid(first.size());
+  }
+
+  static Checker bounded(JsonView params) {
+    params.only(Set.of("attempts", "percent", "burst"));
+    long attempts = Rule.parameter(params, "attempts", 3);
+    long percent = Rule.parameter(params, "percent", 20);
+    long burst = Rule.parameter(params, "burst", 10);
+    return new Rule(
+        BOUNDED,
+        (history, budget) -> bounded(history, attempts, percent, burst),
+        changing("attempts beyond the limit", one -> true, ATTEMPT, one -> attempts + 1));
+  }
+
+  private static Verdict bounded(History history, long attempts, long percent, long burst) {
+    List<Operation> requests =
+        history.operations(op -> op.f().equals("get") || op.f().equals("post"));
+    // A proxy that restarts has its burst again.
+    long bursts = 1 + Outage.of(history).stream().filter(outage -> outage.restarts(null)).count();
+    Set<List<Long>> retries = new HashSet<>();
+    List<Arrival> arrivals = Arrival.of(history);
+    int invoked = 0;
+    for (Arrival arrival : arrivals) {
+      long attempt = arrival.fact(ATTEMPT);
+      if (attempt > attempts) {
+        return Rule.broken(
+            "too-many-attempts",
+            "Request %s was tried %d times; the limit is %d."
+                .formatted(arrival.id(), attempt, attempts),
+            Arrival.step(arrival.op(), null),
+            attempt(arrival, "beyond the limit"));
+      }
+      while (invoked < requests.size()
+          && requests.get(invoked).invoked() < arrival.event().index()) {
+        invoked++;
+      }
+      if (attempt > 1
+          && retries.add(List.of((long) arrival.op().id(), attempt))
+          && retries.size() > burst * bursts + invoked * percent / 100) {
+        return Rule.broken(
+            "over-budget",
+            "The backends got %d retries for %d requests; the budget is %d %% and %d more."
+                .formatted(retries.size(), invoked, percent, burst * bursts),
+            attempt(arrival, "beyond the budget"));
+      }
+    }
+    return new Verdict.Valid(arrivals.size());
+  }
+
+  static Checker deadline(JsonView params) {
+    params.only(Set.of(Drift.PARAMETER));
+    Drift drift = Drift.of(params);
+    return new Rule(
+        DEADLINE,
+        (history, budget) -> deadline(history, drift),
+        changing(
+            "retries with the whole timeout",
+            one -> one.fact(ATTEMPT) > 1,
+            REMAINING,
+            one -> Arrival.asked(one.op(), "timeout")));
+  }
+
+  /** Each earlier attempt has taken at least the request's {@code work}. */
+  private static Verdict deadline(History history, Drift drift) {
+    List<Arrival> arrivals = Arrival.of(history);
+    for (Arrival arrival : arrivals) {
+      long timeout = Arrival.asked(arrival.op(), "timeout");
+      long spent =
+          drift.measured((arrival.fact(ATTEMPT) - 1) * Arrival.asked(arrival.op(), "work"));
+      long remaining = arrival.fact(REMAINING);
+      if (remaining <= 0 || remaining > timeout - spent) {
+        return Rule.broken(
+            remaining <= 0 ? "after-deadline" : "deadline-extended",
+            "Attempt %d of request %s was given %s, of a timeout of %s of which at least %s were spent."
+                .formatted(
+                    arrival.fact(ATTEMPT),
+                    arrival.id(),
+                    OperationValues.millis(remaining),
+                    OperationValues.millis(timeout),
+                    OperationValues.millis(spent)),
+            Arrival.step(arrival.op(), null),
+            attempt(arrival, "with " + OperationValues.millis(remaining)));
+      }
+    }
+    return new Verdict.Valid(arrivals.size());
+  }
+
+  private static Witness.Step attempt(Arrival arrival, @Nullable String remark) {
+    return arrival.step(", attempt " + arrival.fact(ATTEMPT), remark);
+  }
+
+  private static HistoryMutation changing(
+      String what, Predicate<Arrival> place, String fact, ToLongFunction<Arrival> value) {
+    return new HistoryMutation(
+        what,
+        (history, random) -> {
+          Arrival one =
+              HistoryMutation.pick(Arrival.of(history).stream().filter(place).toList(), random);
+          return one == null
+              ? null
+              : HistoryMutation.changingFact(history, one.event(), fact, value.applyAsLong(one));
+        });
+  }
+}

@@ -1,0 +1,133 @@
+package dev.faultline.checker.resilience;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.HistoryMutation;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A proxy routes by its newest configuration. A request is not routed by a lower version than an
+ * operation that had returned before it began, be that a request or a {@code route}. And it reaches
+ * only a backend that the last {@code route} of its key has named, or one that may have come later.
+ * Examined are the arrivals. Takes O(n log n).
+ */
+final class Routing {
+  static final Property PROPERTY =
+      new Property(
+          "mesh.routing", "requests follow the newest configuration, which never goes back");
+
+  private static final String VERSION = "version";
+
+  /** Proof that the proxy had a version when an operation returned. */
+  private record Seen(Operation op, long version) {}
+
+  private Routing() {}
+
+  static Checker checker(JsonView params) {
+    params.only(Set.of());
+    return new Rule(
+        PROPERTY,
+        (history, budget) -> check(history),
+        new HistoryMutation(
+            "requests routed by the version before",
+            (history, random) -> {
+              Arrival one = HistoryMutation.pick(Arrival.of(history), random);
+              return one == null
+                  ? null
+                  : HistoryMutation.changingFact(
+                      history, one.event(), VERSION, one.fact(VERSION) - 1);
+            }));
+  }
+
+  private static Verdict check(History history) {
+    List<Arrival> arrivals = Arrival.of(history);
+    List<Operation> routes =
+        history.operations(op -> op.f().equals("route") && !OperationValues.failed(op));
+    Verdict wrong = olderVersion(arrivals, routes);
+    wrong = wrong != null ? wrong : removedEndpoint(arrivals, routes);
+    return wrong != null ? wrong : new Verdict.Valid(arrivals.size());
+  }
+
+  private static @Nullable Verdict olderVersion(List<Arrival> arrivals, List<Operation> routes) {
+    NavigableMap<Long, Seen> byReturn = new TreeMap<>();
+    arrivals.forEach(one -> note(byReturn, new Seen(one.op(), one.fact(VERSION))));
+    for (Operation route : routes) {
+      if (route.ok()) {
+        long version = OperationValues.output(route).get(VERSION).integer();
+        note(byReturn, new Seen(route, version));
+      }
+    }
+    Seen highest = null;
+    for (Map.Entry<Long, Seen> entry : byReturn.entrySet()) {
+      highest = highest == null ? entry.getValue() : higher(highest, entry.getValue());
+      entry.setValue(highest);
+    }
+    for (Arrival arrival : arrivals) {
+      Map.Entry<Long, Seen> before = byReturn.lowerEntry(arrival.op().invoked());
+      if (before != null && arrival.fact(VERSION) < before.getValue().version()) {
+        Seen seen = before.getValue();
+        return Rule.broken(
+            "older-version",
+            "Request %s was routed by version %d of the configuration, after the proxy had had version %d."
+                .formatted(arrival.id(), arrival.fact(VERSION), seen.version()),
+            Arrival.step(seen.op(), "the proxy has version " + seen.version()),
+            Arrival.step(arrival.op(), null),
+            arrival.step(", version " + arrival.fact(VERSION), "an older version"));
+      }
+    }
+    return null;
+  }
+
+  private static void note(Map<Long, Seen> byReturn, Seen seen) {
+    byReturn.merge(seen.op().returned(), seen, Routing::higher);
+  }
+
+  private static Seen higher(Seen one, Seen other) {
+    return other.version() > one.version() ? other : one;
+  }
+
+  private static @Nullable Verdict removedEndpoint(List<Arrival> arrivals, List<Operation> routes) {
+    Map<@Nullable Object, NavigableMap<Long, Operation>> confirmed = new HashMap<>();
+    // By key and backend, the latest return of the routes so far that name the backend.
+    Map<List<@Nullable Object>, Long> namedUntil = new HashMap<>();
+    int next = 0;
+    for (Arrival arrival : arrivals) {
+      for (; next < routes.size() && routes.get(next).invoked() < arrival.event().index(); next++) {
+        Operation route = routes.get(next);
+        confirmed.computeIfAbsent(route.key(), key -> new TreeMap<>()).put(route.returned(), route);
+        for (String backend : OperationValues.input(route).strings()) {
+          namedUntil.merge(Arrays.asList(route.key(), backend), route.returned(), Math::max);
+        }
+      }
+      Operation request = arrival.op();
+      NavigableMap<Long, Operation> ofKey = confirmed.get(request.key());
+      Map.Entry<Long, Operation> last = ofKey == null ? null : ofKey.lowerEntry(request.invoked());
+      String backend = arrival.event().node();
+      if (last != null
+          && namedUntil.getOrDefault(Arrays.asList(request.key(), backend), -1L)
+              < last.getValue().invoked()) {
+        return Rule.broken(
+            "removed-endpoint",
+            "Request %s reached %s, which had been taken out of the route %s."
+                .formatted(arrival.id(), backend, request.key()),
+            OperationValues.step(last.getValue(), null),
+            Arrival.step(request, null),
+            arrival.step("", "no endpoint of the route"));
+      }
+    }
+    return null;
+  }
+}
