@@ -1,6 +1,6 @@
 # Every pattern target in simulation: the correct ones keep their promises, and the broken ones break them.
 runs:
-  - target: [grants, register, raft, coord, twopc, saga, stream, ledger, channel, hlc, gossip, pbft]
+  - target: [grants, register, raft, coord, twopc, saga, stream, ledger, channel, hlc, gossip, pbft, cutover, sidecar, urls]
     env: sim
     faults: [partition, "pause, kill"]
     seeds: 2

@@ -9,11 +9,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docs/patterns.md} says what the targets declare, and that is consistent. */
 class PatternsPageTest {
+  /** The 33 patterns; deduplication and water marks have two meanings each. */
+  private static final String CATALOGUE =
+      """
+      Segmented Log, State Watch, Heartbeat, Request Batching, Valet Key, Hybrid Logical Clocks, Consensus,
+      Leader Election, Replication, Partitioning, Event Sourcing, Circuit Breaker, Service Mesh, CQRS, Saga,
+      Two-Phase Commit, Blue-Green Deployment, Data Mesh, Event Streaming, Byzantine Fault Tolerance,
+      Strangler Fig, Fault Tolerance, Lease, High-Water Mark, Low-/High-Water Marks (flow control),
+      Generation Clock, Emergent Leader, Single-Socket Channel, URL Shortener, Web Crawling, Deduplication,
+      Deduplication (content), Shard Splitting, Log Replication, Snapshotting
+      """;
+
   @TempDir private Path dir = Path.of("");
 
   @Test
@@ -38,6 +51,21 @@ class PatternsPageTest {
             .contains(shown.property());
       }
     }
-    assertThat(patterns).contains("Lease").doesNotHaveDuplicates();
+    assertThat(patterns)
+        .doesNotHaveDuplicates()
+        .containsAll(List.of(CATALOGUE.strip().split(",\\s+")));
+  }
+
+  @Test
+  void everyCommandOfThePageNamesAVariantThatBreaksItsProperty() throws Exception {
+    String page = Files.readString(Sources.root().resolve("docs/patterns.md"));
+    List<MatchResult> rows =
+        Pattern.compile("run (\\w+):(\\S+)` \\| `(\\S+)`").matcher(page).results().toList();
+    assertThat(rows).hasSizeGreaterThan(35);
+    for (MatchResult row : rows) {
+      assertThat(Catalog.variant(Catalog.target(row.group(1)), row.group(2)).breaches())
+          .extracting(Target.Breach::property)
+          .contains(row.group(3));
+    }
   }
 }

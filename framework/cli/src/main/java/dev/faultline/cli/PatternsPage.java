@@ -33,6 +33,30 @@ final class PatternsPage {
 
       The links lead to the pattern's page in
       [The Compendium of Distributed Systems](https://github.com/deepaucksharma/DStudio).
+
+      Two names have two rows. Deduplication is that of requests or of content. Water marks are the commit index of
+      a replicated log, or the thresholds of flow control.
+
+      ## Data Mesh
+
+      A data mesh says which team is responsible for which data. It is no protocol, and has no invariant over a
+      history, so no run can show that an organization has one. What can be tested is the output port of a data
+      product: a data set with numbered versions, which consumers read at their own pace and can read again. In
+      `stream` a version is an offset, in `ledger` a position in the log. Schemas, lineage and governance are not
+      tested.
+
+      | an output port promises | kept | broken | property |
+      | --- | --- | --- | --- |
+      | a published version is the same for all consumers, for ever | `./faultline run stream` | `./faultline run stream:read-past-high-water` | `log.agreement` |
+      | old versions keep their numbers when they are read again | `./faultline run stream --workload compacted-log` | `./faultline run stream:compaction-renumbers` | `compaction.faithful` |
+      | a derived data set has exactly the data of the version that it names | `./faultline run ledger` | `./faultline run ledger:dual-write-no-outbox` | `projection.faithful` |
+
+      `ledger` also claims that its views are fresh within a bound (`projection.current`).
+
+      ## Fault Tolerance
+
+      Its row shows one target that masks a fault entirely. [masking.md](masking.md) measures the degrees, for all
+      targets: the share of operations that complete in time with f faulty nodes, and how soon service is back.
       """;
 
   private static final String SITE =
@@ -41,13 +65,18 @@ final class PatternsPage {
   /** Of each pattern, the pages of the compendium that it belongs to. */
   private static final String PAGES =
       """
+      Blue-Green Deployment | deployment/blue-green-deployment
       Byzantine Fault Tolerance | coordination/consensus
       CQRS | data-management/cqrs
+      Circuit Breaker | resilience/circuit-breaker
       Consensus | coordination/consensus
+      Data Mesh | data-management/data-mesh
       Deduplication | data-management/deduplication
+      Deduplication (content) | data-management/deduplication
       Emergent Leader | coordination/emergent-leader
       Event Sourcing | data-management/event-sourcing
       Event Streaming | architecture/event-streaming
+      Fault Tolerance | resilience/fault-tolerance
       Generation Clock | coordination/generation-clock
       Heartbeat | resilience/heartbeat
       High-Water Mark | coordination/low-high-water-marks
@@ -55,15 +84,22 @@ final class PatternsPage {
       Leader Election | coordination/leader-election
       Lease | coordination/lease
       Log Replication | coordination/leader-follower
+      Low-/High-Water Marks (flow control) | coordination/low-high-water-marks
+      Partitioning | scaling/sharding
       Replication | coordination/leader-follower, scaling/geo-replication
       Request Batching | scaling/request-batching
       Saga | data-management/saga
       Segmented Log | data-management/segmented-log
+      Service Mesh | communication/service-mesh
+      Shard Splitting | scaling/sharding
       Single-Socket Channel | communication/grpc, communication/websocket
       Snapshotting | data-management/event-sourcing
       State Watch | coordination/state-watch
+      Strangler Fig | architecture/strangler-fig
       Two-Phase Commit | coordination/two-phase-commit
+      URL Shortener | scaling/id-generation-scale
       Valet Key | architecture/valet-key
+      Web Crawling | scaling/url-normalization
       """;
 
   private PatternsPage() {}

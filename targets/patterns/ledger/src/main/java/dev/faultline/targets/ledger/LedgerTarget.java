@@ -42,7 +42,7 @@ public final class LedgerTarget implements PatternTarget {
 
   @Override
   public List<String> patterns() {
-    return List.of("Event Sourcing", "CQRS", "Snapshotting", "Transactional Outbox");
+    return List.of("Event Sourcing", "CQRS", "Snapshotting", "Transactional Outbox", "Data Mesh");
   }
 
   @Override
@@ -81,7 +81,12 @@ public final class LedgerTarget implements PatternTarget {
             "CQRS",
             "a view shows each event once, in the order of the log",
             FAITHFUL,
-            Defect.CHECKPOINT_FIRST.variant()));
+            Defect.CHECKPOINT_FIRST.variant()),
+        new Demonstration(
+            "Data Mesh",
+            "nothing over a history; its core is an output port, whose consumers get all that was published",
+            FAITHFUL,
+            Defect.DUAL_WRITE_NO_OUTBOX.variant()));
   }
 
   @Override

@@ -1,0 +1,105 @@
+package dev.faultline.targets.sidecar;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.PatternTarget;
+import dev.faultline.harness.PlainCodec;
+import dev.faultline.harness.Roles;
+import dev.faultline.harness.Setup;
+import dev.faultline.node.Variants;
+import dev.faultline.spec.Claim;
+import dev.faultline.workloads.flowcontrol.FlowControlWorkload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The queues with water marks, on one node. */
+final class BufferPart implements PatternTarget {
+  private static final String WORKLOAD = "flow-control";
+  private static final String LINEARIZABLE = "linearizable";
+  private static final String RESUMES = "flow.resumes";
+
+  @Override
+  public String id() {
+    return SidecarTarget.ID;
+  }
+
+  @Override
+  public String summary() {
+    return "queues that refuse producers between two water marks";
+  }
+
+  @Override
+  public List<Demonstration> demonstrations() {
+    return List.of(
+        new Demonstration(
+            "Low-/High-Water Marks (flow control)",
+            "a queue refuses items from its high mark on, until it has drained to its low mark",
+            LINEARIZABLE,
+            Variants.name(Defect.SINGLE_THRESHOLD)));
+  }
+
+  @Override
+  public List<Variant> variants() {
+    return List.of(
+        new Variant("correct", "accepts again at the low mark, and wakes all producers"),
+        Variant.of(
+                Defect.SINGLE_THRESHOLD,
+                "a full queue accepts again as soon as one item has left",
+                Breach.of(LINEARIZABLE, "none"))
+            .shownBy(WORKLOAD),
+        Variant.of(
+                Defect.NEGATIVE_LOW,
+                "the low mark lies a fixed distance under the high one, and so below zero",
+                Breach.of(LINEARIZABLE, "none"),
+                Breach.of(RESUMES))
+            .shownBy(WORKLOAD),
+        Variant.of(
+                Defect.LOST_WAKEUP,
+                "only one of the waiting producers is woken",
+                Breach.of(RESUMES, "none"))
+            .shownBy(WORKLOAD));
+  }
+
+  @Override
+  public List<Option> options() {
+    return FlowControlWorkload.MARKS;
+  }
+
+  @Override
+  public List<Claim> claims() {
+    return List.of(
+        PatternTarget.claim(LINEARIZABLE, "Buffer, a change is durable before it is answered"),
+        PatternTarget.claim(RESUMES, "Buffer"));
+  }
+
+  @Override
+  public List<String> interfaces() {
+    return List.of(WORKLOAD);
+  }
+
+  @Override
+  public Deployment deployment(Setup setup) {
+    return new Roles(setup)
+        .with(
+            Map.of("high", FlowControlWorkload.high(setup), "low", FlowControlWorkload.low(setup)))
+        .one("buffer", Buffer.class)
+        .fixed(setup);
+  }
+
+  @Override
+  public Client client(String clientInterface, Setup setup) {
+    return new PlainCodec();
+  }
+
+  @Override
+  public @Nullable Showing showing(Setup setup) {
+    return DefectFaults.of(Variants.of(Defect.class, setup.variant()));
+  }
+
+  @Override
+  public Timing timing(Setup setup) {
+    return new Timing(Duration.ofMillis(300), Duration.ofSeconds(5));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.faultline.targets.sidecar;
+
+import dev.faultline.harness.Target;
+import dev.faultline.spec.Anchor;
+import dev.faultline.spec.Fault;
+import dev.faultline.spec.Shape;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The faults that show each defect. */
+final class DefectFaults {
+  private static final Anchor BEGIN = at(1_000);
+
+  private DefectFaults() {}
+
+  static Target.@Nullable Showing of(Defect defect) {
+    return switch (defect) {
+      case CORRECT -> null;
+      case HALF_OPEN_UNBOUNDED,
+          DEADLINE_NOT_PROPAGATED,
+          SINGLE_THRESHOLD,
+          NEGATIVE_LOW,
+          LOST_WAKEUP ->
+          Target.Showing.without(Duration.ofSeconds(20));
+      // Each jump ahead that meets an open breaker ends its timeout.
+      case WALL_CLOCK_RESET ->
+          rounds(
+              4_000,
+              new Fault.Clock(
+                  "f1",
+                  BEGIN,
+                  millis(3_000),
+                  "proxy",
+                  Duration.ofSeconds(10),
+                  0,
+                  millis(150),
+                  Fault.Means.STEERED));
+      // Requests take effect and their answers are lost, until the health check notices.
+      case RETRY_NON_IDEMPOTENT -> rounds(3_000, cut("b1", "proxy", Fault.Direction.OUT, 1_000));
+      case ACCEPT_OLDER_CONFIG ->
+          rounds(
+              5_000,
+              new Fault.LinkFault(
+                  "f1",
+                  BEGIN,
+                  millis(3_000),
+                  "control",
+                  "proxy",
+                  Fault.Direction.OUT,
+                  Fault.Effect.messages(0, 0, millis(400))));
+      // Long enough that clients ask again whose first requests to the dead backend have timed out.
+      case STALE_ENDPOINT ->
+          rounds(
+              12_000,
+              cut("control", "proxy", Fault.Direction.BOTH, 8_000),
+              new Fault.Kill("f2", at(2_000), millis(6_500), "b1"));
+      case FAIL_CLOSED -> rounds(5_000, new Fault.Kill("f1", BEGIN, millis(2_500), "control"));
+    };
+  }
+
+  private static Target.Showing rounds(long every, Fault... faults) {
+    return new Target.Showing(List.of(faults), millis(every), 5);
+  }
+
+  private static Fault cut(String one, String other, Fault.Direction direction, long lasting) {
+    Shape groups = new Shape.Groups(List.of(List.of(one), List.of(other)));
+    return new Fault.Partition("f1", BEGIN, millis(lasting), groups, direction, Fault.Mode.DROP);
+  }
+
+  private static Anchor at(long time) {
+    return new Anchor.At(millis(time));
+  }
+
+  private static Duration millis(long time) {
+    return Duration.ofMillis(time);
+  }
+}

@@ -1,0 +1,202 @@
+package dev.faultline.targets.sidecar;
+
+import dev.faultline.json.JsonView;
+import dev.faultline.node.Calls;
+import dev.faultline.node.DuplicateFilter;
+import dev.faultline.node.Env;
+import dev.faultline.node.Message;
+import dev.faultline.node.Node;
+import dev.faultline.node.Timers;
+import dev.faultline.node.Variants;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sidecar of a caller. It sends each request to a healthy backend, with the time that is left.
+ *
+ * <pre>
+ * get   is tried again after an error or a silence, within the limit and the budget
+ * post  is sent once: a silence does not tell whether it took effect
+ * call  is sent once, if the circuit breaker of its key admits it
+ * </pre>
+ */
+public final class Proxy implements Node {
+  /** The silence after which another attempt is made; the earlier ones may still be answered. */
+  private static final Duration PER_TRY = Duration.ofMillis(150);
+
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+
+  private final DuplicateFilter duplicates = new DuplicateFilter();
+  private final Map<String, Breaker> breakers = new LinkedHashMap<>();
+  private Env env;
+  private Defect defect;
+  private Calls calls;
+  private Endpoints endpoints;
+  private RetryBudget budget;
+  private Breaker.Policy policy;
+  private long attempts;
+
+  @Override
+  public void start(Env env) {
+    this.env = env;
+    defect = Variants.of(Defect.class, env);
+    calls = new Calls(env);
+    endpoints = new Endpoints(env, defect);
+    budget = new RetryBudget(option("percent"), option("burst"));
+    attempts = option("attempts");
+    policy =
+        new Breaker.Policy(
+            option("failures"), option("resetNanos"), option("probes"), option("successes"));
+  }
+
+  private long option(String name) {
+    return Long.parseLong(env.config().option(name));
+  }
+
+  @Override
+  public void onMessage(String from, Message message) {
+    switch (message.type()) {
+      case "ping" -> endpoints.returned(from, message);
+      case "config" -> endpoints.configure(from, message);
+      default -> {
+        if (!calls.answered(message) && duplicates.isNew(from, message)) {
+          accept(message, reply -> env.network().send(from, reply));
+        }
+      }
+    }
+  }
+
+  private void accept(Message request, Consumer<Message> reply) {
+    String f = request.type();
+    if (!endpoints.isServing()) {
+      reply.accept(request.error(Message.UNAVAILABLE, "the control plane is away"));
+    } else if (f.equals("call")) {
+      guard(request, answer -> reply.accept(request.reply("call_ok", "value", answer)));
+    } else {
+      budget.deposit();
+      boolean idempotent = f.equals("get");
+      boolean retried = idempotent || defect == Defect.RETRY_NON_IDEMPOTENT;
+      Consumer<Exchange> ended =
+          exchange -> {
+            boolean undone = idempotent || exchange.sent == 0;
+            reply.accept(
+                exchange.servedBy != null
+                    ? request.reply(f + "_ok", "value", exchange.servedBy)
+                    : request.error(
+                        undone ? Message.UNAVAILABLE : Message.INDEFINITE,
+                        "no backend has served it"));
+          };
+      new Exchange(request, retried ? attempts : 1, ended).attempt();
+    }
+  }
+
+  private void guard(Message request, Consumer<String> answer) {
+    Breaker breaker =
+        breakers.computeIfAbsent(
+            request.text("key"), key -> new Breaker(policy, env.clock(), defect));
+    Breaker.Permit permit = breaker.admit();
+    if (permit == null) {
+      answer.accept("rejected");
+      return;
+    }
+    Consumer<Exchange> ended =
+        exchange -> {
+          breaker.record(permit, exchange.servedBy != null);
+          answer.accept(exchange.servedBy != null ? "served" : "failed");
+        };
+    new Exchange(request, 1, ended).attempt();
+  }
+
+  /** The attempts of one request, until one is served or the deadline is reached. */
+  private final class Exchange {
+    private final String route;
+    private final Message asked;
+    private final long limit;
+    private final Consumer<Exchange> ended;
+    private final long deadline;
+    private final Timers.Timer timeout;
+    private Timers.@Nullable Timer next;
+    private boolean over;
+    long sent;
+    @Nullable String servedBy;
+
+    Exchange(Message request, long limit, Consumer<Exchange> ended) {
+      this.route = request.text("key");
+      this.asked = new Message(JsonView.of("request", request.field("value")).map());
+      this.limit = limit;
+      this.ended = ended;
+      deadline = env.clock().monotonic() + asked.integer("timeout");
+      timeout = env.timers().after(Duration.ofNanos(asked.integer("timeout")), this::end);
+    }
+
+    void attempt() {
+      cancelNext();
+      String backend = endpoints.choose(route);
+      long remaining = deadline - env.clock().monotonic();
+      if (backend == null || remaining <= 0) {
+        later(LOOK_AGAIN, this::attempt);
+        return;
+      }
+      long number = ++sent;
+      Message request =
+          Message.of(
+              "request",
+              "id",
+              asked.field("id"),
+              "work",
+              asked.field("work"),
+              "errors",
+              asked.field("errors"),
+              "attempt",
+              number,
+              "remaining",
+              defect == Defect.DEADLINE_NOT_PROPAGATED ? asked.integer("timeout") : remaining,
+              "version",
+              endpoints.version());
+      calls.call(backend, request, answer -> answered(number, backend, answer));
+      if (sent < limit) {
+        later(PER_TRY, this::retry);
+      }
+    }
+
+    private void answered(long number, String backend, Message answer) {
+      if (over) {
+        return;
+      }
+      if (answer.type().equals("served")) {
+        servedBy = backend;
+        end();
+      } else if (number == sent && !retry()) {
+        end();
+      }
+    }
+
+    private boolean retry() {
+      if (sent >= limit || !budget.withdraw()) {
+        return false;
+      }
+      attempt();
+      return true;
+    }
+
+    private void later(Duration delay, Runnable action) {
+      next = env.timers().after(delay, action);
+    }
+
+    private void cancelNext() {
+      if (next != null) {
+        next.cancel();
+      }
+    }
+
+    private void end() {
+      over = true;
+      timeout.cancel();
+      cancelNext();
+      ended.accept(this);
+    }
+  }
+}

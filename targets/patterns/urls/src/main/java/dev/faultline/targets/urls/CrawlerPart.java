@@ -1,0 +1,129 @@
+package dev.faultline.targets.urls;
+
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.PatternTarget;
+import dev.faultline.harness.Roles;
+import dev.faultline.harness.Setup;
+import dev.faultline.node.Variants;
+import dev.faultline.spec.Anchor;
+import dev.faultline.spec.Claim;
+import dev.faultline.spec.Fault;
+import dev.faultline.workloads.WorkloadSupport;
+import dev.faultline.workloads.crawl.CrawlWorkload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The crawler: a frontier, two fetchers, and the origin that they crawl. */
+final class CrawlerPart implements Part {
+  private static final String WORKLOAD = "crawl";
+  private static final String COMPLETE = "crawl.complete";
+  private static final String ONCE = "crawl.once";
+  private static final String POLITE = "crawl.polite";
+
+  @Override
+  public String summary() {
+    return "a crawl frontier with leases and politeness";
+  }
+
+  @Override
+  public List<Demonstration> demonstrations() {
+    return List.of(
+        new Demonstration(
+            "Web Crawling",
+            "every reachable page is fetched and stored, whichever node crashes",
+            COMPLETE,
+            Variants.name(Defect.SEEN_BEFORE_ENQUEUE)));
+  }
+
+  @Override
+  public List<Variant> variants() {
+    return List.of(
+        new Variant(
+            "correct", "stores a result and its links in one record, under the current lease"),
+        Variant.of(
+                Defect.SEEN_BEFORE_ENQUEUE,
+                "a URL is durably marked as seen before it is durably in the queue",
+                Breach.of(COMPLETE, "kill", "plan:urls-seen-before-enqueue"))
+            .needingFaults()
+            .shownBy(WORKLOAD),
+        Variant.of(
+                Defect.ZOMBIE_DONE,
+                "the result of a fetcher is stored although its lease was given to another",
+                Breach.of(ONCE, "pause", "plan:urls-zombie-done"),
+                Breach.of(POLITE))
+            .needingFaults()
+            .shownBy(WORKLOAD));
+  }
+
+  @Override
+  public List<Option> options() {
+    return List.of(CrawlWorkload.DELAY);
+  }
+
+  @Override
+  public List<Claim> claims() {
+    return List.of(
+        PatternTarget.claim(COMPLETE, "Frontier, a result and its links are one record"),
+        PatternTarget.claim(ONCE, "Frontier, refuses the result of an old lease"),
+        PatternTarget.claim(POLITE, "Frontier, one lease for each host")
+            .upToDrift(WorkloadSupport.CLAIMED_DRIFT_PPM));
+  }
+
+  @Override
+  public List<String> interfaces() {
+    return List.of(WORKLOAD);
+  }
+
+  @Override
+  public Deployment deployment(Setup setup) {
+    return new Roles(setup)
+        .with(Map.of("delayNanos", CrawlWorkload.delay(setup).toNanos()))
+        .one("frontier", Frontier.class)
+        .several("fetcher", 2, "fetcher", Fetcher.class)
+        .one("origin", Origin.class)
+        .fixed(setup);
+  }
+
+  /** Both defects show only in the results, so every run goes to its end. */
+  @Override
+  public @Nullable Showing showing(Setup setup) {
+    Duration second = Duration.ofSeconds(1);
+    return switch (Variants.of(Defect.class, setup.variant())) {
+      case SEEN_BEFORE_ENQUEUE ->
+          new Showing(
+              List.of(new Fault.Kill("f1", after("discovered"), second, "frontier")),
+              Duration.ofMillis(3_500),
+              3);
+      // The fetcher freezes while it waits for the origin, and reports when it wakes.
+      case ZOMBIE_DONE ->
+          new Showing(
+              List.of(new Fault.Pause("f1", after("fetching"), Duration.ofMillis(700), "$event")),
+              Duration.ofMillis(1_500),
+              8);
+      default -> null;
+    };
+  }
+
+  private static Anchor after(String event) {
+    return new Anchor.On(event, 1, Duration.ZERO, Duration.ofMillis(500));
+  }
+
+  @Override
+  public List<String> anchors(String clientInterface) {
+    return List.of("fetching", "discovered");
+  }
+
+  @Override
+  public boolean stores(String role) {
+    return role.equals("frontier");
+  }
+
+  @Override
+  public List<Goal> goals() {
+    return List.of(
+        Goal.event(
+            "zombie-refused", "a result came after its lease was given again", "result-refused"));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.faultline.targets.urls;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.PatternTarget;
+import dev.faultline.harness.PlainCodec;
+import dev.faultline.harness.Setup;
+import dev.faultline.spec.Anchor;
+import java.time.Duration;
+
+/** What the parts of {@link UrlsTarget} have in common. */
+interface Part extends PatternTarget {
+  Anchor BEGIN = new Anchor.At(Duration.ofSeconds(1));
+
+  @Override
+  default String id() {
+    return "urls";
+  }
+
+  @Override
+  default Client client(String clientInterface, Setup setup) {
+    return new PlainCodec();
+  }
+
+  @Override
+  default Timing timing(Setup setup) {
+    return new Timing(Frontier.LEASE, Duration.ofSeconds(10));
+  }
+
+  @Override
+  default Extent extent(Setup setup) {
+    return Extent.of(Duration.ofMillis(1_200), 30);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.faultline.targets.urls;
+
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.PatternTarget;
+import dev.faultline.harness.Roles;
+import dev.faultline.harness.Setup;
+import dev.faultline.node.Variants;
+import dev.faultline.spec.Claim;
+import dev.faultline.spec.Fault;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The URL shortener: two fronts and a store. */
+final class ShortenerPart implements Part {
+  private static final String UNIQUE = "ids.unique";
+  private static final String WRITE_ONCE = "code.write-once";
+
+  @Override
+  public String summary() {
+    return "short codes that fronts make by themselves, and a write-once map";
+  }
+
+  @Override
+  public List<Demonstration> demonstrations() {
+    return List.of(
+        new Demonstration(
+            "URL Shortener",
+            "no code is given out twice, across restarts and steps of clocks",
+            UNIQUE,
+            Variants.name(Defect.SNOWFLAKE_NO_GUARD)));
+  }
+
+  @Override
+  public List<Variant> variants() {
+    return List.of(
+        new Variant(
+            "correct", "unique codes, a crawl that loses nothing, chunks that stay while in use"),
+        Variant.of(
+                Defect.SNOWFLAKE_NO_GUARD,
+                "codes follow the wall clock also when it goes back",
+                Breach.of(UNIQUE, "clock.step", "plan:urls-snowflake-no-guard"),
+                Breach.of(WRITE_ONCE))
+            .needingFaults(),
+        Variant.of(
+                Defect.WORKER_ID_REUSED,
+                "a worker's id is the number of fronts, which a restart does not raise",
+                Breach.of(UNIQUE, "kill", "plan:urls-worker-id-reused"),
+                Breach.of(WRITE_ONCE))
+            .needingFaults(),
+        Variant.of(
+            Defect.CHECK_THEN_INSERT,
+            "an alias is looked up, and stored by a second request",
+            Breach.of(WRITE_ONCE, "none")));
+  }
+
+  @Override
+  public List<Claim> claims() {
+    return List.of(
+        PatternTarget.claim(UNIQUE, "Snowflake, with a worker id for each start"),
+        PatternTarget.claim(WRITE_ONCE, "CodeStore, a code is durable before it is answered"),
+        PatternTarget.claim("live.progress", "Front, needs only the store"));
+  }
+
+  @Override
+  public List<String> interfaces() {
+    return List.of("short-urls");
+  }
+
+  @Override
+  public Deployment deployment(Setup setup) {
+    if (setup.nodes() == 1) {
+      throw new IllegalArgumentException("--nodes 1: the store and a front make at least 2");
+    }
+    return new Roles(setup)
+        .one("store", CodeStore.class)
+        .several("n", setup.nodes() == 0 ? 2 : setup.nodes() - 1, "front", Front.class)
+        .deployment();
+  }
+
+  @Override
+  public @Nullable Showing showing(Setup setup) {
+    Duration second = Duration.ofSeconds(1);
+    return switch (Variants.of(Defect.class, setup.variant())) {
+      // The front makes codes for a second that it has used already.
+      case SNOWFLAKE_NO_GUARD ->
+          new Showing(
+              List.of(
+                  new Fault.Clock(
+                      "f1",
+                      BEGIN,
+                      second.multipliedBy(2),
+                      "n1",
+                      second.negated(),
+                      0,
+                      null,
+                      Fault.Means.STEERED)),
+              Duration.ofSeconds(4),
+              5);
+      // Both fronts restart, since either may have had the highest id.
+      case WORKER_ID_REUSED ->
+          new Showing(
+              List.of(
+                  new Fault.Kill("f1", BEGIN, second, "n1"),
+                  new Fault.Kill("f2", BEGIN.later(second), second, "n2")),
+              Duration.ofSeconds(7),
+              3);
+      case CHECK_THEN_INSERT -> Showing.without(Duration.ofSeconds(20));
+      default -> null;
+    };
+  }
+
+  @Override
+  public boolean stores(String role) {
+    return role.equals("store");
+  }
+
+  @Override
+  public Liveness liveness(Setup setup) {
+    return new Liveness(
+        Duration.ofSeconds(10),
+        List.of("shorten"),
+        true,
+        healed -> healed.contains("store") && healed.size() > 1);
+  }
+}

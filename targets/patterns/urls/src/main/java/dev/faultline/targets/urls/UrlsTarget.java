@@ -1,0 +1,15 @@
+package dev.faultline.targets.urls;
+
+import dev.faultline.harness.CompositeTarget;
+
+/** Three services that give names to things, as something to test. */
+public final class UrlsTarget extends CompositeTarget {
+  public UrlsTarget() {
+    super(new ShortenerPart(), new CrawlerPart(), new ChunksPart());
+  }
+
+  @Override
+  public String summary() {
+    return "a URL shortener, a crawl frontier with leases, and a chunk store with reference counts";
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * The patterns URL Shortener ({@link dev.faultline.targets.urls.Front}), Web Crawling ({@link
+ * dev.faultline.targets.urls.Frontier}) and Deduplication of content ({@link
+ * dev.faultline.targets.urls.ChunkIndex}). Each has nodes of its own, and a part of {@link
+ * dev.faultline.targets.urls.UrlsTarget} that defines how it is tested.
+ */
+@NullMarked
+package dev.faultline.targets.urls;
+
+import org.jspecify.annotations.NullMarked;

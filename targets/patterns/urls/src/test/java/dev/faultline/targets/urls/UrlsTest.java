@@ -1,0 +1,58 @@
+package dev.faultline.targets.urls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.junit.FaultTest;
+import dev.faultline.junit.SimTest;
+import dev.faultline.junit.SystemRun;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The correct form stays silent in every environment; the tests of {@code dist} show each defect.
+ */
+final class UrlsTest {
+  @SimTest(target = "urls", schedules = 150)
+  void theShortenerHoldsUnderAllThatItClaimsToBear() {}
+
+  @SimTest(target = "urls", workload = "crawl", schedules = 150)
+  void soDoesTheCrawler() {}
+
+  @SimTest(target = "urls", workload = "chunks", schedules = 150)
+  void soDoesTheChunkStore() {}
+
+  @SimTest(target = "urls:worker-id-reused", faults = "none", schedules = 30)
+  void withoutARestartNoWorkerIdIsReused() {}
+
+  @SimTest(target = "urls:seen-before-enqueue", faults = "none", schedules = 30)
+  void withoutACrashNoUrlIsLost() {}
+
+  @FaultTest(target = "urls", workload = "crawl", faults = "kill", runs = 1, time = "4s")
+  void itHoldsAsProcesses() {}
+
+  @Test
+  void itHoldsInContainers() throws IOException, InterruptedException {
+    SystemRun.needsImages();
+    SystemRun.of(UrlsTest.class, "urls", "short-urls")
+        .planned("docs/plans/urls-snowflake-no-guard.json")
+        .lasting(4)
+        .holds("clock");
+  }
+
+  @Test
+  void codesStayUniqueWhileTheClockStandsOrGoesBack() {
+    List<String> codes = new ArrayList<>();
+    // Worker 37 is "11" in base 36: its codes must not be mistaken for those of worker 1.
+    for (long worker : new long[] {1, 37}) {
+      Snowflake snowflake = new Snowflake(worker, Defect.CORRECT);
+      for (long seconds : new long[] {5, 5, 4, -1, 5, 6}) {
+        for (int i = 0; i < 100; i++) {
+          codes.add(snowflake.next(seconds * 1_000_000_000));
+        }
+      }
+    }
+    assertThat(codes).hasSize(1_200).doesNotHaveDuplicates();
+  }
+}

@@ -1,0 +1,112 @@
+package dev.faultline.workloads.chunks;
+
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Clients write, read and delete a few objects, and start collections meanwhile. Each object has a
+ * chunk of its own and one of a few that all share, so shared chunks lose their last reference and
+ * get a new one all the time. At the end the garbage is collected, and the stored chunks are
+ * listed.
+ *
+ * <p>Clients use the nodes of the role {@code index}.
+ */
+public final class ChunksWorkload implements Workload {
+  private static final double RATE = 100;
+  private static final List<String> OBJECTS = List.of("x1", "x2", "x3");
+  private static final int SHARED = 4;
+
+  @Override
+  public String id() {
+    return "chunks";
+  }
+
+  @Override
+  public String summary() {
+    return "write, read and delete objects that share chunks, while garbage is collected";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    return new Interface(
+        "chunks",
+        List.of(
+            new Function("write", "[chunk], each a text; null deletes the key", "null", "none"),
+            new Function(
+                "read", "null", "[chunk], with null for one that is gone; or null", "none"),
+            new Function(
+                "collect", "null", "null, once the chunks without a reference are gone", "none"),
+            new Function("usage", "null", "[chunk]: all that are stored", "none")));
+  }
+
+  @Override
+  public List<Target.Option> options() {
+    return List.of(WorkloadSupport.load());
+  }
+
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    return WorkloadSupport.clients(plan, "index", 4, "worker");
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    return WorkloadSupport.loaded(
+        plan, "chunks/pace", RATE, Generators.ops("chunks", ChunksWorkload::ask));
+  }
+
+  private static Ask ask(Generator.Free client, RandomGenerator random, long n) {
+    String key = OBJECTS.get(random.nextInt(OBJECTS.size()));
+    int dice = random.nextInt(10);
+    List<String> content = List.of("shared" + random.nextInt(SHARED), "own" + (n + 1));
+    return switch (dice) {
+      case 0 -> new Ask(client.client(), "collect", null, null);
+      case 1 -> new Ask(client.client(), "write", key, null);
+      default ->
+          new Ask(client.client(), dice < 6 ? "write" : "read", key, dice < 6 ? content : null);
+    };
+  }
+
+  /** It first waits until requests that were given up hold no chunk any more. */
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    List<Generators.Maker> last = new ArrayList<>();
+    OBJECTS.forEach(key -> last.add(Generators.call("read", key, null)));
+    last.add(Generators.call("collect", null, null));
+    last.add(Generators.call("usage", null, null));
+    return Generators.phases(
+        Generators.sleep(WorkloadSupport.patience(plan)),
+        WorkloadSupport.untilOneIsNotOk("chunks/final", last));
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    return List.of(
+        CheckerSpec.of("chunks.intact"),
+        new CheckerSpec(
+            "linearizable",
+            WorkloadSupport.fields("model", "register", "functions", List.of("read", "write"))),
+        CheckerSpec.of("chunks.collected"));
+  }
+
+  /** Objects meet in their chunks, not in their keys. */
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading("read", "usage").pairs(0);
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return WorkloadSupport.patience(plan);
+  }
+}

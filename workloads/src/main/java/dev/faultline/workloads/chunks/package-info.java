@@ -1,0 +1,5 @@
+/** Objects that share chunks. Start with {@link dev.faultline.workloads.chunks.ChunksWorkload}. */
+@NullMarked
+package dev.faultline.workloads.chunks;
+
+import org.jspecify.annotations.NullMarked;

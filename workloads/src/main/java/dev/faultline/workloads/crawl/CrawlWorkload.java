@@ -1,0 +1,141 @@
+package dev.faultline.workloads.crawl;
+
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * One client seeds the frontier with one site after another, and the others let the fetchers crawl
+ * a page at a time. At the end they crawl until nothing is left, and the results are read.
+ *
+ * <p>Nodes have the roles {@code frontier} and {@code fetcher}. An origin reports each request as
+ * the event {@code fetched {request, url, token, at, allowed, links}}.
+ */
+public final class CrawlWorkload implements Workload {
+  /** The politeness that is judged; the target must keep to the same. */
+  public static final Target.Option DELAY =
+      new Target.Option("delay", "50ms", List.of(), "least time between two fetches of one host");
+
+  private static final double RATE = 80;
+
+  /** Several times the pages of a site, so that the crawl catches up after a fault. */
+  private static final int CRAWLS_PER_SEED = 16;
+
+  private static final Duration FINAL_GAP = Duration.ofMillis(25);
+  private static final String CRAWLER = "crawler";
+  private static final String SEEDER = "seeder";
+
+  @Override
+  public String id() {
+    return "crawl";
+  }
+
+  @Override
+  public String summary() {
+    return "seed a frontier with sites, and let fetchers crawl them under leases";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    return new Interface(
+        "crawl",
+        List.of(
+            new Function("seed", "a canonical URL", "null", "none"),
+            new Function(
+                "crawl",
+                "null",
+                "{url: the page that it stored or null, pending: how many wait}",
+                "none"),
+            new Function(
+                "results",
+                "null",
+                "{pages: [[url, token, expired leases]], pending: [url]}",
+                "none")));
+  }
+
+  @Override
+  public List<Target.Option> options() {
+    return List.of(DELAY);
+  }
+
+  /** The option {@link #DELAY}, checked. */
+  public static Duration delay(Setup setup) {
+    return WorkloadSupport.duration(setup, DELAY.name(), Duration.ZERO, Duration.ofMillis(500));
+  }
+
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    return WorkloadSupport.withOneMore(
+        WorkloadSupport.clients(plan, "fetcher", 2, CRAWLER),
+        WorkloadSupport.nodes(plan, "frontier").getFirst(),
+        SEEDER);
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    double rate = WorkloadSupport.rate(plan, RATE);
+    Generator seeds =
+        Generators.onDuty(
+            SEEDER,
+            Generators.ops(
+                "crawl/seed",
+                (client, random, n) ->
+                    new Ask(client.client(), "seed", null, "h" + (n + 1) + "/0")));
+    return Generators.any(
+        Generators.every(Duration.ofNanos((long) (1e9 * CRAWLS_PER_SEED / rate)), seeds),
+        Generators.rate("crawl/pace", rate, crawls("crawl/page")));
+  }
+
+  private static Generator crawls(String path) {
+    return Generators.onDuty(CRAWLER, Generators.ops(path, Generators.call("crawl", null, null)));
+  }
+
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    Generator drain =
+        Generators.until(
+            done ->
+                done.output() instanceof Map<?, ?> answer
+                    && Objects.equals(answer.get("pending"), 0L),
+            Generators.every(FINAL_GAP, crawls("crawl/drain")));
+    return Generators.phases(
+        Generators.timeLimit(plan.timing().recovery(), drain),
+        Generators.onDuty(
+            SEEDER, Generators.once("crawl/results", Generators.call("results", null, null))));
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    return List.of(
+        CheckerSpec.of("crawl.complete"),
+        CheckerSpec.of("crawl.once"),
+        new CheckerSpec(
+            "crawl.polite",
+            WorkloadSupport.fields(
+                "delayNanos",
+                delay(plan.setup()).toNanos(),
+                "driftPpm",
+                WorkloadSupport.DRIFT_PPM)));
+  }
+
+  /** Fetchers meet at the frontier, whether or not their operations overlap. */
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading("results").pairs(0);
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return WorkloadSupport.patience(plan);
+  }
+}

@@ -1,0 +1,188 @@
+package dev.faultline.workloads.cutover;
+
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Clients of the routers read and write the keys 0 to 999, and scan them. Most operations use ten
+ * keys, where a stale read shows; the others write new keys, where a scan shows what was lost.
+ * Meanwhile one client of the map splits and moves shards, migrates ranges, switches everything to
+ * one owner, and rolls changes back.
+ *
+ * <p>Nodes have the roles {@code router}, {@code owner} and {@code map}.
+ */
+public final class CutoverWorkload implements Workload {
+  /** Keys are the numbers below this. */
+  public static final int KEYS = 1_000;
+
+  private static final int HOT_KEYS = 10;
+  private static final int STRIDE = KEYS / HOT_KEYS;
+  private static final double RATE = 150;
+  private static final double CHANGES_PER_SECOND = 5;
+  private static final String USER = "user";
+  private static final String OPERATOR = "operator";
+  private static final List<String> CHANGES =
+      List.of("split", "move", "migrate", "switch", "rollback");
+
+  @Override
+  public String id() {
+    return "cutover";
+  }
+
+  @Override
+  public String summary() {
+    return "read, write and scan keys while they are split, moved, migrated, switched and rolled back";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    String map = "the map after it: {version, shards: [[first, last, owner, epoch]]}";
+    String busy = "another change is under way";
+    return new Interface(
+        "cutover",
+        List.of(
+            new Function("read", "null", "the value, null at first", "none"),
+            new Function("write", "a unique number", "{owner, epoch} that accepted it", "none"),
+            new Function("scan", "null", "all keys that have a value", "none"),
+            new Function("split", "{at, to}: the rest of the shard from this key on", map, busy),
+            new Function("move", "{at, to}: the shard that has this key", "likewise", busy),
+            new Function("migrate", "{first, last, to}: this range", "likewise", busy),
+            new Function("switch", "{to}: all keys", "likewise", busy),
+            new Function("rollback", "null: the last change is reversed", "likewise", busy)));
+  }
+
+  @Override
+  public List<Target.Option> options() {
+    return List.of(
+        new Target.Option(
+            "changes", String.join(",", CHANGES), List.of(), "what the operator chooses from"),
+        WorkloadSupport.load());
+  }
+
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    return WorkloadSupport.withOneMore(
+        WorkloadSupport.clients(plan, "router", 3, USER),
+        WorkloadSupport.nodes(plan, "map").getFirst(),
+        OPERATOR);
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    List<String> changes = changes(plan);
+    List<String> owners = WorkloadSupport.nodes(plan, "owner");
+    Generator traffic = Generators.ops("cutover/traffic", CutoverWorkload::access);
+    Generator operator =
+        Generators.ops(
+            "cutover/change",
+            (client, random, n) -> {
+              String f = changes.get(random.nextInt(changes.size()));
+              return new Ask(client.client(), f, null, change(f, owners, random));
+            });
+    return Generators.any(
+        WorkloadSupport.loaded(plan, "cutover/pace", RATE, Generators.onDuty(USER, traffic)),
+        Generators.rate(
+            "cutover/changes", CHANGES_PER_SECOND, Generators.onDuty(OPERATOR, operator)));
+  }
+
+  private static List<String> changes(Plan plan) {
+    String asked = plan.setup().option("changes");
+    List<String> changes = List.of(asked.split(",", -1));
+    if (!CHANGES.containsAll(changes)) {
+      throw new IllegalArgumentException(
+          "-o changes=%s: want some of %s".formatted(asked, String.join(",", CHANGES)));
+    }
+    return changes;
+  }
+
+  private static Ask access(Generator.Free client, RandomGenerator random, long n) {
+    int dice = random.nextInt(20);
+    if (dice == 0) {
+      return new Ask(client.client(), "scan", null, null);
+    }
+    long key = dice < 3 ? random.nextInt(KEYS) : (long) STRIDE * random.nextInt(HOT_KEYS);
+    return dice < 10
+        ? new Ask(client.client(), "write", key, n + 1)
+        : new Ask(client.client(), "read", key, null);
+  }
+
+  /** Ranges begin at a key that is in use, since mistakes are made at boundaries. */
+  private static @Nullable Object change(String f, List<String> owners, RandomGenerator random) {
+    String to = owners.get(random.nextInt(owners.size()));
+    long at = (long) STRIDE * random.nextInt(HOT_KEYS);
+    return switch (f) {
+      case "split", "move" -> WorkloadSupport.fields("at", at, "to", to);
+      case "migrate" -> WorkloadSupport.fields("first", at, "last", at + STRIDE - 1, "to", to);
+      case "switch" -> WorkloadSupport.fields("to", to);
+      default -> null;
+    };
+  }
+
+  /** A write, and a change: the one that faults have interrupted must have ended by then. */
+  @Override
+  public Generator progressGenerator(Plan plan) {
+    List<ClientSpec> clients = clients(plan);
+    Object move =
+        WorkloadSupport.fields("at", 0L, "to", WorkloadSupport.nodes(plan, "owner").getFirst());
+    return WorkloadSupport.eachUntilOk(
+        clients,
+        "cutover/progress",
+        i ->
+            List.of(
+                clients.get(i).duty().equals(OPERATOR)
+                    ? Generators.call("move", null, move)
+                    : (client, random, n) ->
+                        new Ask(client.client(), "write", 0L, WorkloadSupport.far(i) + n)));
+  }
+
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    List<Generators.Maker> reads = new ArrayList<>();
+    for (long key = 0; key < KEYS; key += STRIDE) {
+      reads.add(Generators.call("read", key, null));
+    }
+    reads.add(Generators.call("scan", null, null));
+    return Generators.onDuty(USER, WorkloadSupport.untilOneIsNotOk("cutover/final", reads));
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    return List.of(
+        CheckerSpec.of("own.epoch-order"),
+        CheckerSpec.of("own.one-per-epoch"),
+        CheckerSpec.of("own.one-shard"),
+        new CheckerSpec(
+            "linearizable",
+            WorkloadSupport.fields("model", "register", "functions", List.of("read", "write"))),
+        CheckerSpec.of("own.scan"),
+        new CheckerSpec(
+            "live.available",
+            WorkloadSupport.fields(
+                "functions", List.of("read", "write", "scan"),
+                "boundNanos", deadline(plan, "read").toNanos(),
+                "recoveryNanos", plan.timing().recovery().toNanos())));
+  }
+
+  /** A handover does its damage also to operations that follow each other. */
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading("read", "scan").pairs(0);
+  }
+
+  /** Longer on real machines, where a stall is no sign of downtime. */
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return Duration.ofMillis(WorkloadSupport.simulated(plan) ? 500 : 3_000);
+  }
+}

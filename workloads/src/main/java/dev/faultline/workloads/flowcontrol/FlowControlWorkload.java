@@ -1,0 +1,147 @@
+package dev.faultline.workloads.flowcontrol;
+
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Fills one queue after another in a burst, until it reaches its high mark. Then two producers wait
+ * for room while the consumers stall, and then the queue is drained, with offers in between. Each
+ * round has a queue of its own, so that unknown outcomes do not pile up.
+ */
+public final class FlowControlWorkload implements Workload {
+  /** The marks of a queue; the target must keep to the same. */
+  public static final List<Target.Option> MARKS =
+      List.of(
+          new Target.Option("high", "4", List.of(), "items at which a queue stops accepting"),
+          new Target.Option("low", "1", List.of(), "items at which it accepts again"));
+
+  private static final String WORKER = "worker";
+  private static final String WAITER = "waiter";
+
+  @Override
+  public String id() {
+    return "flow-control";
+  }
+
+  @Override
+  public String summary() {
+    return "fill a queue to its high mark, wait for room, and drain it";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    return new Interface(
+        "flow-control",
+        List.of(
+            new Function("enqueue", "a unique number", "whether it was accepted", "none"),
+            new Function("dequeue", "null", "the oldest item; null if there is none", "none"),
+            new Function("await", "null", "null, once the queue accepts", "none")));
+  }
+
+  @Override
+  public List<Target.Option> options() {
+    return MARKS;
+  }
+
+  /** The high mark, checked. */
+  public static int high(Setup setup) {
+    return WorkloadSupport.number(setup, "high", 2, 100);
+  }
+
+  /** The low mark, checked. */
+  public static int low(Setup setup) {
+    return WorkloadSupport.number(setup, "low", 0, high(setup) - 1);
+  }
+
+  /** Two wait, since it takes two to tell waking one from waking all. */
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    String node = plan.served().getFirst();
+    List<ClientSpec> workers = WorkloadSupport.clients(plan, 2, WORKER);
+    return WorkloadSupport.withOneMore(
+        WorkloadSupport.withOneMore(workers, node, WAITER), node, WAITER);
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    int high = high(plan.setup());
+    Duration stall = bound(plan).multipliedBy(6).dividedBy(5);
+    List<String> waiters =
+        clients(plan).stream().filter(c -> c.duty().equals(WAITER)).map(ClientSpec::id).toList();
+    return Generators.cycle(round -> {
+      String key = "q" + (round + 1);
+      Generator drain =
+          Generators.concat(
+              Generators.timeLimit(stall, Generators.every(stall.dividedBy(4), calls(key, 1, 100))),
+              Generators.limit(2L * high, calls(key, 2, 35)),
+              Generators.limit(high + 1L, calls(key, 3, 0)));
+      return Generators.phases(
+          Generators.limit(2L * high, calls(key, 0, 85)),
+          Generators.any(
+              Generators.oncePerClient(
+                  key + "/await", waiters, Generators.call("await", key, null)),
+              drain));
+    });
+  }
+
+  /** Calls of workers, of which so many percent enqueue. The phase keeps their values apart. */
+  private static Generator calls(String key, int phase, int enqueues) {
+    return Generators.onDuty(
+        WORKER,
+        Generators.ops(
+            key + "/" + phase,
+            (client, random, n) ->
+                random.nextInt(100) < enqueues
+                    ? new Ask(client.client(), "enqueue", key, 1_000L * phase + n + 1)
+                    : new Ask(client.client(), "dequeue", key, null)));
+  }
+
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    return Generators.limit(1, calls("last", 0, 0));
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    return List.of(
+        new CheckerSpec(
+            "linearizable",
+            WorkloadSupport.fields(
+                "model",
+                "bounded-queue",
+                "capacity",
+                (long) high(plan.setup()),
+                "resume",
+                (long) low(plan.setup()),
+                "functions",
+                List.of("enqueue", "dequeue"))),
+        new CheckerSpec(
+            "flow.resumes",
+            WorkloadSupport.fields(
+                "boundNanos", bound(plan).toNanos(), "recoveryNanos", 4 * bound(plan).toNanos())));
+  }
+
+  /** Longer on real machines, which may stall. */
+  private static Duration bound(Plan plan) {
+    return Duration.ofMillis(WorkloadSupport.simulated(plan) ? 250 : 1_000);
+  }
+
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading("await");
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return bound(plan).multipliedBy(f.equals("await") ? 3 : 1);
+  }
+}

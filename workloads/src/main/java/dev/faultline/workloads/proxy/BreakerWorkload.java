@@ -1,0 +1,162 @@
+package dev.faultline.workloads.proxy;
+
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.node.KeyedRandom;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes one circuit breaker after another through its states. One client makes calls that fail,
+ * until the breaker must be open. Then all clients call at once, again and again, until it must
+ * have closed. In a third of the rounds the first probes fail too. Each round has a breaker of its
+ * own, its key, so that it begins in a known state.
+ *
+ * <p>Clients use the nodes of the role {@code proxy}. Backends report each call as the event {@code
+ * request {id}}.
+ */
+public final class BreakerWorkload implements Workload {
+  /** How the breaker is configured; the target must keep to the same. */
+  public static final List<Target.Option> POLICY =
+      List.of(
+          new Target.Option("failures", "3", List.of(), "failures in a row that open a breaker"),
+          new Target.Option("reset", "400ms", List.of(), "how long a breaker stays open"),
+          new Target.Option("probes", "2", List.of(), "calls at a time while it is half-open"),
+          new Target.Option("successes", "3", List.of(), "successful probes that close it"));
+
+  private static final Duration WORK = Duration.ofMillis(60);
+  private static final Duration FAILING_WORK = Duration.ofMillis(5);
+
+  /** Bursts within one reset timeout. */
+  private static final int BURSTS = 3;
+
+  @Override
+  public String id() {
+    return "breaker";
+  }
+
+  @Override
+  public String summary() {
+    return "trip a circuit breaker, and call through it in bursts until it has closed again";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    return new Interface(
+        "breaker",
+        List.of(
+            new Function(
+                "call",
+                Requests.SHAPE,
+                "\"served\", \"failed\", or \"rejected\" by the key's breaker",
+                "none")));
+  }
+
+  @Override
+  public List<Target.Option> options() {
+    return POLICY;
+  }
+
+  /** The policy as the checkers take it; each value is checked. */
+  public static Map<String, @Nullable Object> policy(Setup setup) {
+    return WorkloadSupport.fields(
+        "failures", (long) WorkloadSupport.number(setup, "failures", 1, 100),
+        "resetNanos", reset(setup).toNanos(),
+        "probes", (long) WorkloadSupport.number(setup, "probes", 1, 20),
+        "successes", (long) WorkloadSupport.number(setup, "successes", 1, 100));
+  }
+
+  private static Duration reset(Setup setup) {
+    return WorkloadSupport.duration(setup, "reset", Duration.ofMillis(100), Duration.ofMinutes(1));
+  }
+
+  /** All at one proxy, and by default two more than may probe. */
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    int asked = plan.setup().concurrency();
+    int clients = asked > 0 ? asked : WorkloadSupport.number(plan.setup(), "probes", 1, 20) + 2;
+    return WorkloadSupport.inTurn(
+        clients, WorkloadSupport.nodes(plan, "proxy").subList(0, 1), "caller");
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    List<String> clients = clients(plan).stream().map(ClientSpec::id).toList();
+    Setup setup = plan.setup();
+    int failures = WorkloadSupport.number(setup, "failures", 1, 100);
+    int closing =
+        1
+            + Math.ceilDiv(
+                WorkloadSupport.number(setup, "successes", 1, 100),
+                WorkloadSupport.number(setup, "probes", 1, 20));
+    Duration gap = reset(setup).dividedBy(BURSTS);
+    return Generators.cycle(round -> {
+      String key = "k" + (round + 1);
+      int failing = KeyedRandom.of(setup.seed(), "breaker", key).nextInt(3) == 0 ? BURSTS + 1 : 0;
+      Generator trip =
+          Generators.limit(
+              failures,
+              Generators.inFlight(
+                  1,
+                  Generators.ops(
+                      key,
+                      (client, random, n) ->
+                          call(plan, client, key, "fail" + n, FAILING_WORK, 1))));
+      LongFunction<Generator> burst =
+          number ->
+              Generators.phases(
+                  Generators.sleep(gap),
+                  Generators.oncePerClient(
+                      key + "/" + number,
+                      clients,
+                      (client, random, n) ->
+                          call(
+                              plan,
+                              client,
+                              key,
+                              client.client() + "." + number,
+                              WORK,
+                              number < failing ? 1 : 0)));
+      return Generators.phases(trip, Generators.repeat(failing + BURSTS + closing - 1L, burst));
+    });
+  }
+
+  private static Ask call(
+      Plan plan, Generator.Free client, String key, String name, Duration work, long errors) {
+    return new Ask(
+        client.client(), "call", key, Requests.value(plan, key + "." + name, work, errors));
+  }
+
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    return Requests.last(plan, "call", "last");
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    Map<String, @Nullable Object> params = policy(plan.setup());
+    params.put("driftPpm", WorkloadSupport.DRIFT_PPM);
+    return List.of(
+        new CheckerSpec("breaker.protects", params), new CheckerSpec("breaker.recovers", params));
+  }
+
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading();
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return Requests.deadline(plan);
+  }
+}

@@ -1,0 +1,158 @@
+package dev.faultline.workloads.proxy;
+
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests through a sidecar proxy, by three routes. {@code /stable} has all backends and must stay
+ * available while one of them and the control plane are lost. On {@code /flaky} the backends answer
+ * with errors, so that the proxy retries. The endpoints of {@code /canary} are changed all the time
+ * by a client of the control plane.
+ *
+ * <p>Nodes have the roles {@code proxy}, {@code backend} and {@code control}. Backends report each
+ * attempt as the event {@code request {id, attempt, remaining, version}}.
+ */
+public final class MeshWorkload implements Workload {
+  /** How the proxy may retry; the target must keep to the same. */
+  public static final List<Target.Option> POLICY =
+      List.of(
+          new Target.Option("attempts", "3", List.of(), "attempts of one request, at most"),
+          new Target.Option("retry-percent", "20", List.of(), "retries for 100 requests, at most"),
+          new Target.Option("retry-burst", "10", List.of(), "retries beyond that share"));
+
+  private static final String STABLE = "/stable";
+  private static final String CANARY = "/canary";
+  private static final Duration WORK = Duration.ofMillis(10);
+  private static final double RATE = 100;
+  private static final double ROUTES_PER_SECOND = 5;
+
+  @Override
+  public String id() {
+    return "mesh";
+  }
+
+  @Override
+  public String summary() {
+    return "send requests through a proxy that retries them, while its routes change";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    return new Interface(
+        "mesh",
+        List.of(
+            new Function("get", Requests.SHAPE, "the backend that served it", "any error"),
+            new Function("post", "likewise; it is not idempotent", "likewise", "it was not sent"),
+            new Function(
+                "route",
+                "[backend]: the endpoints of the key",
+                "{version}, once the proxy has it",
+                "none")));
+  }
+
+  @Override
+  public List<Target.Option> options() {
+    return Stream.concat(POLICY.stream(), Stream.of(WorkloadSupport.load())).toList();
+  }
+
+  /** The policy as the checker takes it; each value is checked. */
+  public static Map<String, @Nullable Object> policy(Setup setup) {
+    return WorkloadSupport.fields(
+        "attempts", (long) WorkloadSupport.number(setup, "attempts", 1, 20),
+        "percent", (long) WorkloadSupport.number(setup, "retry-percent", 0, 2_000),
+        "burst", (long) WorkloadSupport.number(setup, "retry-burst", 1, 10_000));
+  }
+
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    return WorkloadSupport.withOneMore(
+        WorkloadSupport.clients(plan, "proxy", 6, "caller"),
+        WorkloadSupport.nodes(plan, "control").getFirst(),
+        "operator");
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    List<String> backends = WorkloadSupport.nodes(plan, "backend");
+    Generator requests =
+        Generators.ops(
+            "mesh/request",
+            (client, random, n) -> {
+              int dice = random.nextInt(20);
+              String route = dice < 13 ? STABLE : dice < 17 ? CANARY : "/flaky";
+              long errors = dice < 17 ? 0 : 1 + random.nextInt(3);
+              Object value = Requests.value(plan, "q" + (n + 1), WORK, errors);
+              return new Ask(client.client(), dice < 7 ? "post" : "get", route, value);
+            });
+    Generator routes =
+        Generators.ops(
+            "mesh/route",
+            (client, random, n) -> {
+              int one = random.nextInt(backends.size() + 1);
+              List<String> endpoints =
+                  one < backends.size() ? List.of(backends.get(one)) : backends;
+              return new Ask(client.client(), "route", CANARY, endpoints);
+            });
+    return Generators.any(
+        WorkloadSupport.loaded(plan, "mesh/pace", RATE, Generators.onDuty("caller", requests)),
+        Generators.rate("mesh/routes", ROUTES_PER_SECOND, Generators.onDuty("operator", routes)));
+  }
+
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    return Requests.last(plan, "get", STABLE);
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    List<String> backends = plan.withRole("backend");
+    List<List<String>> spares = new ArrayList<>(List.of(plan.withRole("control")));
+    if (backends.size() > 1) {
+      backends.forEach(lost ->
+          spares.add(Stream.concat(plan.withRole("control").stream(), Stream.of(lost)).toList()));
+    }
+    long detection = plan.timing().detection().toNanos();
+    return List.of(
+        CheckerSpec.of("retry.at-most-once"),
+        new CheckerSpec("retry.bounded", policy(plan.setup())),
+        new CheckerSpec("retry.deadline", Map.of("driftPpm", WorkloadSupport.DRIFT_PPM)),
+        CheckerSpec.of("mesh.routing"),
+        new CheckerSpec(
+            "live.available",
+            WorkloadSupport.fields(
+                "key",
+                STABLE,
+                "boundNanos",
+                Requests.deadline(plan).toNanos(),
+                "recoveryNanos",
+                plan.timing().recovery().toNanos(),
+                "detectionNanos",
+                WorkloadSupport.simulated(plan) ? detection : 3 * detection,
+                "spares",
+                spares)));
+  }
+
+  /** Requests do not meet at the backends. */
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading("get").pairs(0);
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return Requests.deadline(plan);
+  }
+}

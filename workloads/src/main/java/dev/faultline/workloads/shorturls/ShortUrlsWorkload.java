@@ -1,0 +1,129 @@
+package dev.faultline.workloads.shorturls;
+
+import dev.faultline.harness.Target;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Clients shorten URLs, and resolve the codes that were given out last. Now and then all of them
+ * ask for the same alias at once, each for another URL. At the end the whole map is listed.
+ *
+ * <p>Clients use the nodes of the role {@code front}.
+ */
+public final class ShortUrlsWorkload implements Workload {
+  private static final double RATE = 150;
+  private static final int RECENT = 8;
+  private static final Duration BETWEEN_ALIASES = Duration.ofMillis(500);
+
+  @Override
+  public String id() {
+    return "short-urls";
+  }
+
+  @Override
+  public String summary() {
+    return "shorten URLs, compete for aliases, and resolve the codes";
+  }
+
+  @Override
+  public Interface clientInterface() {
+    String refusal = "an explicit refusal by the server";
+    return new Interface(
+        "short-urls",
+        List.of(
+            new Function("shorten", "a unique URL", "a new code", refusal),
+            new Function("alias", "a URL for the key", "the URL that the key has now", refusal),
+            new Function("resolve", "null", "the URL of the key; null if it has none", refusal),
+            new Function("list", "null", "[[code, URL]]", refusal)));
+  }
+
+  @Override
+  public List<Target.Option> options() {
+    return List.of(WorkloadSupport.load());
+  }
+
+  @Override
+  public List<ClientSpec> clients(Plan plan) {
+    return WorkloadSupport.clients(plan, "front", 2, "worker");
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    Generator steady =
+        Generators.learning(
+            "short-urls", List.of(), ShortUrlsWorkload::ask, ShortUrlsWorkload::learn);
+    List<String> rivals = WorkloadSupport.onePerNode(clients(plan));
+    Generator aliases =
+        Generators.cycle(round ->
+            Generators.concat(
+                Generators.sleep(BETWEEN_ALIASES),
+                Generators.oncePerClient(
+                    "short-urls/alias" + round,
+                    rivals,
+                    (client, random, n) ->
+                        new Ask(
+                            client.client(),
+                            "alias",
+                            "my-" + round,
+                            "site/" + client.client() + "/" + round))));
+    return Generators.any(aliases, WorkloadSupport.loaded(plan, "short-urls/pace", RATE, steady));
+  }
+
+  private static Ask ask(
+      List<Object> recent, Generator.Free client, RandomGenerator random, long n) {
+    return recent.isEmpty() || random.nextInt(4) > 0
+        ? new Ask(client.client(), "shorten", null, "site/" + (n + 1))
+        : new Ask(client.client(), "resolve", recent.get(random.nextInt(recent.size())), null);
+  }
+
+  private static List<Object> learn(List<Object> recent, Generator.Completed done) {
+    Object code =
+        done.f().equals("shorten") ? done.output() : done.f().equals("alias") ? done.key() : null;
+    return code == null
+        ? recent
+        : Stream.concat(Stream.of(code), recent.stream()).limit(RECENT).toList();
+  }
+
+  @Override
+  public Generator progressGenerator(Plan plan) {
+    return WorkloadSupport.eachUntilOk(
+        clients(plan),
+        "short-urls/progress",
+        i ->
+            List.of((client, random, n) ->
+                new Ask(client.client(), "shorten", null, "site/" + (WorkloadSupport.far(i) + n))));
+  }
+
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    return Generators.once("short-urls/final", Generators.call("list", null, null));
+  }
+
+  @Override
+  public List<CheckerSpec> checkers(Plan plan) {
+    return List.of(
+        new CheckerSpec("ids.unique", Map.of("function", "shorten")),
+        CheckerSpec.of("code.write-once"));
+  }
+
+  /** Codes collide also between operations that follow each other. */
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.reading("resolve", "list").pairs(0);
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return WorkloadSupport.patience(plan);
+  }
+}

@@ -1,0 +1,5 @@
+/** Short codes for URLs. Start with {@link dev.faultline.workloads.shorturls.ShortUrlsWorkload}. */
+@NullMarked
+package dev.faultline.workloads.shorturls;
+
+import org.jspecify.annotations.NullMarked;
