@@ -37,6 +37,7 @@ final class Commands implements CommandLine.IFactory {
           entry(BenchOracleCommand.class, BenchOracleCommand::new),
           entry(BenchDetectCommand.class, BenchDetectCommand::new),
           entry(BlockingCommand.class, BlockingCommand::new),
+          entry(MaskingCommand.class, MaskingCommand::new),
           entry(MatrixCommand.class, MatrixCommand::new));
 
   /** Those of the first level, in the order in which help shows them. */
@@ -57,6 +58,7 @@ final class Commands implements CommandLine.IFactory {
     FIRST.put("replay", ReplayCommand.class);
     FIRST.put("shrink", ShrinkCommand.class);
     FIRST.put("explain", ExplainCommand.class);
+    FIRST.put("masking", MaskingCommand.class);
     FIRST.put("convert", ConvertCommand.class);
     FIRST.put("blocking", BlockingCommand.class);
     FIRST.put("doctor", DoctorCommand.class);

@@ -33,7 +33,6 @@ final class MatrixCommand implements Callable<Integer> {
   private static final String PAGE = "docs/matrix.md";
 
   private final Root root;
-  private int begun;
 
   @Parameters(
       arity = "0..*",
@@ -147,12 +146,13 @@ final class MatrixCommand implements Callable<Integer> {
     }
     OwnFile written = page == null ? null : new OwnFile("--write", page, MatrixPage.TITLE);
     Matrix matrix = new Matrix(scope, spec -> RunDirectories.fresh(spec.id()));
+    Counter counter = new Counter(root, questions.size());
     List<Cell> cells =
         Workers.map(
             threads,
             questions,
             question -> {
-              tell(questions.size(), question);
+              counter.begin(question.name() + " under " + question.under());
               return matrix.ask(question);
             });
     return show(new MatrixPage(scope, cells), written);
@@ -166,21 +166,5 @@ final class MatrixCommand implements Callable<Integer> {
       written.write(matrix.markdown());
     }
     return matrix.wrong().isEmpty() ? 0 : 1;
-  }
-
-  private synchronized void tell(int of, Question question) {
-    int number = ++begun;
-    if (root.quiet()) {
-      return;
-    }
-    boolean terminal = root.terminal().errIsTerminal();
-    String line = "%d/%d  %s under %s".formatted(number, of, question.name(), question.under());
-    if (terminal || number % 20 == 1) {
-      root.terminal().err().print(terminal ? "\r\u001b[K" + line : line + "\n");
-      root.terminal().err().flush();
-    }
-    if (terminal && number == of) {
-      root.terminal().err().println();
-    }
   }
 }

@@ -123,7 +123,7 @@ final class SuiteText {
   }
 
   /** Text in a cell; signs of Markdown and HTML get their numbers. */
-  private static String cell(String text) {
+  static String cell(String text) {
     return Plain.numbered(Plain.line(text), c -> "&<>|\\`*_[]#~".indexOf(c) >= 0);
   }
 
