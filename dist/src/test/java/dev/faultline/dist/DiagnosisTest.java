@@ -28,7 +28,11 @@ class DiagnosisTest {
     Answer ran =
         faultline("run", "grants:no-fencing", "--seed", "1", "--out", "r", "--explain", "40s");
     assertThat(ran.exit()).as(ran.out() + ran.err()).isEqualTo(1);
-    assertThat(ran.out()).contains("What decided it: f", "smallest.replay.json");
+    // Real timing chooses the run that is shrunk. Where an event of a node decides that one, the
+    // fault is named as needed instead.
+    assertThat(ran.out())
+        .containsPattern("(What decided it:|It takes) f")
+        .contains("smallest.replay.json");
 
     JsonView smallest = explanation("r").get("smallest");
     assertThat(smallest.get("own").bool()).isFalse();
