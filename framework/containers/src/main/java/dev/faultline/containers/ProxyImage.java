@@ -19,8 +19,11 @@ final class ProxyImage {
 
   static final String REAL = "faultline/toxiproxy";
 
-  /** Its network, which it shares with the harness alone, and its name. */
-  static final String HUB = "proxy";
+  /**
+   * Its network, which it shares with the harness alone, and its name; no node is likely to have
+   * that.
+   */
+  static final String HUB = "faultline-proxy";
 
   private static final String LINGER = "/usr/local/lib/faultline/faultline-linger";
 

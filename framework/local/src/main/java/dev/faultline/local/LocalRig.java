@@ -62,7 +62,7 @@ final class LocalRig {
 
   /** Starts proxies and time server. */
   void open() {
-    Path log = request.nodeDir().resolve("proxy").resolve("proxy.log");
+    Path log = request.nodeDir().resolve("faultline-proxy").resolve("proxy.log");
     try {
       Files.createDirectories(log.toAbsolutePath().getParent());
       if (request.deployment().nodes().stream().anyMatch(NetworkLayout::followsTime)) {
