@@ -379,5 +379,16 @@ public interface Target {
    * @param detection silence after which the system gives a node up: its TTL or election time-out
    * @param recovery bound for being fully usable again after everything was healed
    */
-  record Timing(Duration detection, Duration recovery) {}
+  record Timing(Duration detection, Duration recovery) {
+    private static final Duration LEAST_REAL = Duration.ofMillis(1_250);
+
+    /**
+     * For a target with short timeouts and little traffic: in real time its faults are made longer,
+     * since one that meets no message or write leaves no receipt.
+     */
+    public Timing longerInRealTime(Setup setup) {
+      boolean enough = setup.environment().equals("sim") || detection.compareTo(LEAST_REAL) >= 0;
+      return enough ? this : new Timing(LEAST_REAL, recovery);
+    }
+  }
 }

@@ -22,6 +22,7 @@ import java.util.random.RandomGenerator;
  * <p>Clients use the nodes of the role {@code index}.
  */
 public final class ChunksWorkload implements Workload {
+  private static final Duration DEADLINE = Duration.ofSeconds(1);
   private static final double RATE = 100;
   private static final List<String> OBJECTS = List.of("x1", "x2", "x3");
   private static final int SHARED = 4;
@@ -85,8 +86,7 @@ public final class ChunksWorkload implements Workload {
     last.add(Generators.call("collect", null, null));
     last.add(Generators.call("usage", null, null));
     return Generators.phases(
-        Generators.sleep(WorkloadSupport.patience(plan)),
-        WorkloadSupport.untilOneIsNotOk("chunks/final", last));
+        Generators.sleep(DEADLINE), WorkloadSupport.untilOneIsNotOk("chunks/final", last));
   }
 
   @Override
@@ -107,6 +107,6 @@ public final class ChunksWorkload implements Workload {
 
   @Override
   public Duration deadline(Plan plan, String f) {
-    return WorkloadSupport.patience(plan);
+    return DEADLINE;
   }
 }

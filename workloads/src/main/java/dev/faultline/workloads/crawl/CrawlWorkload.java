@@ -26,6 +26,7 @@ public final class CrawlWorkload implements Workload {
   public static final Target.Option DELAY =
       new Target.Option("delay", "50ms", List.of(), "least time between two fetches of one host");
 
+  private static final Duration DEADLINE = Duration.ofSeconds(1);
   private static final double RATE = 80;
 
   /** Several times the pages of a site, so that the crawl catches up after a fault. */
@@ -136,6 +137,6 @@ public final class CrawlWorkload implements Workload {
 
   @Override
   public Duration deadline(Plan plan, String f) {
-    return WorkloadSupport.patience(plan);
+    return DEADLINE;
   }
 }

@@ -124,7 +124,6 @@ public final class MeshWorkload implements Workload {
       backends.forEach(lost ->
           spares.add(Stream.concat(plan.withRole("control").stream(), Stream.of(lost)).toList()));
     }
-    long detection = plan.timing().detection().toNanos();
     return List.of(
         CheckerSpec.of("retry.at-most-once"),
         new CheckerSpec("retry.bounded", policy(plan.setup())),
@@ -140,7 +139,7 @@ public final class MeshWorkload implements Workload {
                 "recoveryNanos",
                 plan.timing().recovery().toNanos(),
                 "detectionNanos",
-                WorkloadSupport.simulated(plan) ? detection : 3 * detection,
+                plan.timing().detection().toNanos(),
                 "spares",
                 spares)));
   }

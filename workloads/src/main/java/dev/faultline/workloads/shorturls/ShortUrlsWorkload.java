@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * <p>Clients use the nodes of the role {@code front}.
  */
 public final class ShortUrlsWorkload implements Workload {
+  private static final Duration DEADLINE = Duration.ofSeconds(1);
   private static final double RATE = 150;
   private static final int RECENT = 8;
   private static final Duration BETWEEN_ALIASES = Duration.ofMillis(500);
@@ -124,6 +125,6 @@ public final class ShortUrlsWorkload implements Workload {
 
   @Override
   public Duration deadline(Plan plan, String f) {
-    return WorkloadSupport.patience(plan);
+    return DEADLINE;
   }
 }

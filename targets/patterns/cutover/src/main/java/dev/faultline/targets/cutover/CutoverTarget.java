@@ -163,7 +163,7 @@ public final class CutoverTarget implements PatternTarget {
 
   @Override
   public Timing timing(Setup setup) {
-    return new Timing(MapServer.DRAIN, Duration.ofSeconds(5));
+    return new Timing(MapServer.DRAIN, Duration.ofSeconds(5)).longerInRealTime(setup);
   }
 
   @Override

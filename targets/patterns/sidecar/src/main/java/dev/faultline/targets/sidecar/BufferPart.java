@@ -100,6 +100,6 @@ final class BufferPart implements PatternTarget {
 
   @Override
   public Timing timing(Setup setup) {
-    return new Timing(Duration.ofMillis(300), Duration.ofSeconds(5));
+    return new Timing(Duration.ofMillis(300), Duration.ofSeconds(5)).longerInRealTime(setup);
   }
 }

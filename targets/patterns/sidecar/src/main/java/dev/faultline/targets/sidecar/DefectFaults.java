@@ -32,7 +32,7 @@ final class DefectFaults {
                   BEGIN,
                   millis(3_000),
                   "proxy",
-                  Duration.ofSeconds(10),
+                  millis(500),
                   0,
                   millis(150),
                   Fault.Means.STEERED));

@@ -159,7 +159,7 @@ final class ProxyPart implements PatternTarget {
   /** A little more than a health check takes to give a backend up. */
   @Override
   public Timing timing(Setup setup) {
-    return new Timing(Duration.ofMillis(300), Duration.ofSeconds(5));
+    return new Timing(Duration.ofMillis(300), Duration.ofSeconds(5)).longerInRealTime(setup);
   }
 
   @Override

@@ -23,7 +23,7 @@ interface Part extends PatternTarget {
 
   @Override
   default Timing timing(Setup setup) {
-    return new Timing(Frontier.LEASE, Duration.ofSeconds(10));
+    return new Timing(Frontier.LEASE, Duration.ofSeconds(10)).longerInRealTime(setup);
   }
 
   @Override

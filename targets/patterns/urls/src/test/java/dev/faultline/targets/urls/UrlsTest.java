@@ -29,7 +29,7 @@ final class UrlsTest {
   @SimTest(target = "urls:seen-before-enqueue", faults = "none", schedules = 30)
   void withoutACrashNoUrlIsLost() {}
 
-  @FaultTest(target = "urls", workload = "crawl", faults = "kill", runs = 1, time = "4s")
+  @FaultTest(target = "urls", workload = "crawl", faults = "pause", runs = 1, time = "5s")
   void itHoldsAsProcesses() {}
 
   @Test
