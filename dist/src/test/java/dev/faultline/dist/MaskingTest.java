@@ -45,8 +45,8 @@ class MaskingTest {
 
   @Test
   void aNumberOutOfRangeIsRefused() throws Exception {
-    Faultline.Answer said = Faultline.run(dir, Map.of(), "masking", "--faulty", "0");
+    Faultline.Answer said = Faultline.run(dir, Map.of(), "masking", "--faulty", "6");
     assertThat(said.exit()).isEqualTo(3);
-    assertThat(said.err()).contains("--faulty 0: want 1 to 5");
+    assertThat(said.err()).contains("--faulty 6: want 1 to 5");
   }
 }

@@ -28,7 +28,7 @@ record MaskingPage(Masking masking, int faulty, List<Masking.Figures> rows) {
       | column | meaning |
       | --- | --- |
       | runs | those in which every fault has proof of its effect; a disk that nobody syncs has none |
-      | served | operations that began during the faults and were ok within %2$s, as a share of those in a run with the same seed and no faults: the mean of all runs. More of one function do not make up for fewer of another |
+      | served | operations that began during the faults and were ok within %2$s, as a share of those in a run with the same seed and no faults: the mean of all runs. More operations of one function do not make up for fewer of another |
       | at worst | the lowest share of a run, with its faulty nodes |
       | back after | the longest time from the planned end of the faults until each node and each function with a tenth of the operations had served one again |
 

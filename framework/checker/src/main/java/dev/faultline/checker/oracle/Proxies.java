@@ -83,7 +83,7 @@ final class Proxies {
       boolean post = run.draw(2) == 0;
       Entry.Op op = run.invoke(post ? "post" : "get", "/a", request("q" + version));
       long used = run.slips(InjectedBug.STALE) ? version - 1 : version;
-      long attempts = (post ? 1 : 2) + (run.slips(InjectedBug.DUPLICATED) ? 1 : 0);
+      long attempts = (post ? 1L : 2L) + (run.slips(InjectedBug.DUPLICATED) ? 1 : 0);
       for (long attempt = 1; attempt <= attempts; attempt++) {
         long spent = attempt > 1 && run.slips(InjectedBug.LOST) ? 0 : (attempt - 1) * WORK;
         run.event(
