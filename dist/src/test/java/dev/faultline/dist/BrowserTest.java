@@ -151,6 +151,19 @@ class BrowserTest {
   private static int[] seen(String what) throws IOException {
     int port = requireNonNull(server).getAddress().getPort();
     browser().get("http://localhost:%d/frame/%s".formatted(port, what));
+    // The frame is painted by another process, on a busy machine some time after it has loaded.
+    int[] before = {};
+    for (int attempt = 0; attempt < 50; attempt++) {
+      int[] now = screenshot();
+      if (Arrays.equals(now, before) && Arrays.stream(now).anyMatch(pixel -> pixel != now[0])) {
+        return now;
+      }
+      before = now;
+    }
+    throw new AssertionError("the page '" + what + "' was blank or changing in 50 screenshots");
+  }
+
+  private static int[] screenshot() throws IOException {
     BufferedImage image =
         ImageIO.read(new ByteArrayInputStream(browser().getScreenshotAs(OutputType.BYTES)));
     return image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth());

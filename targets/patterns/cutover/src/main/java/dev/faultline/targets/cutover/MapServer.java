@@ -57,7 +57,7 @@ public final class MapServer implements Node {
     map = ShardMap.initial(env);
     log = GroupCommit.replaying(env, "map", this::apply);
     if (!pending.isEmpty()) {
-      log.whenDurable(() -> env.event("change-resumed", "epoch", map.version() + 1));
+      log.event("change-resumed", "epoch", map.version() + 1);
       handOver(() -> {});
     }
   }
@@ -178,7 +178,7 @@ public final class MapServer implements Node {
     done.run();
   }
 
-  /** Runs an action when it is called for the given time, and only then. */
+  /** A callback that runs the action once, when it has been called so many times. */
   private static Runnable afterAll(int count, Runnable action) {
     int[] left = {count};
     return () -> {
