@@ -1,6 +1,7 @@
 package dev.faultline.targets.urls;
 
 import dev.faultline.node.Calls;
+import dev.faultline.node.DuplicateFilter;
 import dev.faultline.node.Env;
 import dev.faultline.node.Message;
 import dev.faultline.node.Node;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class Front implements Node {
   private static final String STORE = "store";
   private static final Duration RESEND = Duration.ofMillis(200);
+
+  /** Without it, a copy of a request that was refused could still take effect. */
+  private final DuplicateFilter duplicates = new DuplicateFilter();
 
   private Env env;
   private Defect defect;
@@ -41,7 +45,7 @@ public final class Front implements Node {
 
   @Override
   public void onMessage(String from, Message request) {
-    if (calls.answered(request)) {
+    if (calls.answered(request) || !duplicates.isNew(from, request)) {
       return;
     }
     Consumer<Message> answer =
