@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every broken variant, run without a word about faults, shows what is wrong with it. */
 class ShownTest {
   /** More with {@code -Dfaultline.shown=20}. */
-  private static final int SEEDS = Integer.getInteger("faultline.shown", 1);
+  private static final int SEEDS = Integer.getInteger("faultline.shown", 3);
 
   static Stream<String> broken() {
     return Catalog.targets().stream()
