@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Every standard workload's interface, by one primary; it promises all of them everything. */
+/** Most standard workloads' interfaces, by one primary; it promises all of them everything. */
 public final class ReferenceTarget implements PatternTarget {
   private static final int NODES = 3;
   private static final String PROGRESS = "live.progress";
@@ -53,7 +53,7 @@ public final class ReferenceTarget implements PatternTarget {
 
   @Override
   public String summary() {
-    return "every standard workload's objects on one primary, two nodes forward to it";
+    return "most standard workloads' objects on one primary, two nodes forward to it";
   }
 
   @Override
