@@ -85,7 +85,8 @@ class TransportTest {
       options = "transport=channel",
       faults = "link.reset",
       runs = 1,
-      time = "4s")
+      time = "4s",
+      retries = 2)
   void processesAreCarried() {}
 
   @Test

@@ -66,6 +66,7 @@ final class Asked {
     given.put("verdict", test.verdict() != Status.VALID);
     given.put("property", !test.property().isEmpty());
     given.put("anyRun", test.anyRun());
+    given.put("retries", test.retries() > 0);
     given.forEach((member, is) -> {
       if (is) {
         throw FaultExtension.misuse(
@@ -76,6 +77,10 @@ final class Asked {
   }
 
   static Request request(FaultTest test, Method method, long seed) {
+    return request(test, method, seed, duration("time", test.time(), method));
+  }
+
+  static Request request(FaultTest test, Method method, long seed, Duration time) {
     if (!test.property().isEmpty() && test.verdict() != Status.INVALID) {
       throw FaultExtension.misuse(method, "property needs verdict = INVALID");
     }
@@ -89,7 +94,7 @@ final class Asked {
         .plan(test.plan().isEmpty() ? null : plan(test.plan(), method))
         .expects(List.of(test.expect()))
         .options(options(test.options(), method))
-        .time(duration("time", test.time(), method))
+        .time(time)
         .seed(seed)
         .nodes(test.nodes())
         .concurrency(test.concurrency())

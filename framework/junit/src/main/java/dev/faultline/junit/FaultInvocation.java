@@ -1,6 +1,7 @@
 package dev.faultline.junit;
 
 import dev.faultline.harness.judge.Judgement.Status;
+import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.RunResult;
 import dev.faultline.harness.testing.FailureText;
@@ -10,6 +11,7 @@ import dev.faultline.harness.testing.TestRuns;
 import dev.faultline.harness.testing.TestSettings;
 import dev.faultline.spec.RunSpec;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -117,7 +119,12 @@ final class FaultInvocation
             replay == null
                 ? Map.of(TestSettings.SEED, Long.toString(seed))
                 : Map.of(TestSettings.REPLAY, replay));
-    RunResult run = TestRuns.run(spec, caller.directory(Asked.out(settings), seed), again);
+    Path dir = caller.directory(Asked.out(settings), seed);
+    RunResult run = TestRuns.run(spec, dir, again);
+    for (int i = 0; i < test.retries() && replay == null && provesNothing(run); i++) {
+      Request longer = Asked.request(test, method, seed, run.run().time().multipliedBy(2));
+      run = TestRuns.run(Experiment.plan(longer), dir, again);
+    }
     result = run;
     publish(context, run);
     if (asDemanded(run)) {
@@ -129,6 +136,10 @@ final class FaultInvocation
       Assumptions.abort("another seed is tried: " + message);
     }
     throw new AssertionError(message);
+  }
+
+  private boolean provesNothing(RunResult run) {
+    return run.judgement().status() == Status.VOID && !asDemanded(run);
   }
 
   private static void publish(ExtensionContext context, RunResult run) {

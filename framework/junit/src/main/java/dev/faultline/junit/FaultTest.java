@@ -101,4 +101,10 @@ public @interface FaultTest {
    * the first that does ends the search.
    */
   boolean anyRun() default false;
+
+  /**
+   * How often a run that was {@code VOID} is made again, each time twice as long: a busy machine
+   * may get too little done in a short run. The last verdict counts, and each run keeps its files.
+   */
+  int retries() default 0;
 }

@@ -39,7 +39,8 @@ import org.junit.jupiter.api.Assumptions;
  * }</pre>
  *
  * <p>What a run leaves lies under {@code target/faultline/CLASS/NAME/}. A void run, which proves
- * nothing, is made once more, as {@code NAME-again}. Runs may be made {@link #atOnce}.
+ * nothing, is made once more and twice as long, as {@code NAME-again}. Runs may be made {@link
+ * #atOnce}.
  *
  * @param options of target and workload
  * @param expects properties that count besides the claims; {@code all} for the workload's
@@ -227,7 +228,7 @@ public record SystemRun(
     System.err.printf(
         "%s, %s: %s, so once more: %s%n",
         test.getSimpleName(), name, first.status(), first.reasons());
-    return judge(name + "-again");
+    return lasting(2 * seconds).judge(name + "-again");
   }
 
   /** Makes the run; any verdict will do. */

@@ -10,6 +10,7 @@ import static org.junit.platform.testkit.engine.TestExecutionResultConditions.in
 import static org.junit.platform.testkit.engine.TestExecutionResultConditions.message;
 
 import dev.faultline.harness.judge.Judgement.Status;
+import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.RunResult;
 import dev.faultline.harness.testing.TestSettings;
 import java.io.IOException;
@@ -70,6 +71,17 @@ final class FaultTestTest {
 
     @FaultTest(target = "toy:unpausable", plan = "toy-plan.json", runs = 1, time = "500ms")
     void faultsHaveNoEffect() {}
+
+    @FaultTest(
+        target = "toy:unpausable",
+        plan = "toy-plan.json",
+        runs = 1,
+        time = "500ms",
+        retries = 1)
+    void voidTwice() {}
+
+    @FaultTest(target = "toy:forgets", faults = "none", runs = 1, time = "500ms", retries = 1)
+    void invalidOnce() {}
 
     @FaultTest(
         target = "toy",
@@ -133,6 +145,25 @@ final class FaultTestTest {
     return kit(parameters)
         .selectors(selectMethod(Samples.class, method, RunResult.class.getName()))
         .execute();
+  }
+
+  @Test
+  void onlyAVoidRunIsMadeAgainAndThenForLonger() throws IOException {
+    assertThat(failure(run("voidTwice").testEvents())).contains("VOID");
+    assertThat(lengths("voidTwice")).containsExactly(500L, 1_000L);
+    assertThat(failure(run("invalidOnce").testEvents())).contains("INVALID");
+    assertThat(lengths("invalidOnce")).containsExactly(500L);
+  }
+
+  /** Of the runs that a method has left, in milliseconds. */
+  private List<Long> lengths(String method) throws IOException {
+    try (Stream<Path> files = Files.walk(out)) {
+      return files
+          .filter(file -> file.endsWith("run.json") && file.toString().contains(method))
+          .map(file -> Experiment.load(file.getParent()).time().toMillis())
+          .sorted()
+          .toList();
+    }
   }
 
   /** What the one failure says. */

@@ -126,7 +126,8 @@ final class ChannelTargetTest {
       environment = "local",
       faults = {"pause", "link.corrupt"},
       runs = 1,
-      time = "5s")
+      time = "5s",
+      retries = 2)
   void processesKeepTheSamePromises() {}
 
   @Test

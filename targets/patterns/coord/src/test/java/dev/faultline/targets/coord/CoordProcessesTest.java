@@ -20,7 +20,8 @@ final class CoordProcessesTest {
       environment = "local",
       faults = {"kill", "partition"},
       runs = 1,
-      time = "6s")
+      time = "6s",
+      retries = 2)
   void itHoldsAsProcesses() {}
 
   @Test

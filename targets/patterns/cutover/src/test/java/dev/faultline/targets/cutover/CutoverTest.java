@@ -26,7 +26,7 @@ final class CutoverTest {
       schedules = 30)
   void withoutARollbackNothingIsDropped() {}
 
-  @FaultTest(target = "cutover", faults = "partition", runs = 1, time = "4s")
+  @FaultTest(target = "cutover", faults = "partition", runs = 1, time = "4s", retries = 2)
   void itHoldsAsProcesses() {}
 
   @Test

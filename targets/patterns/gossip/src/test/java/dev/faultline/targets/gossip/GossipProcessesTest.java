@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** The same nodes as processes, on this machine and in containers. */
 final class GossipProcessesTest {
-  @FaultTest(target = "gossip", faults = "pause", runs = 1, time = "5s")
+  @FaultTest(target = "gossip", faults = "pause", runs = 1, time = "5s", retries = 2)
   void itHoldsAsProcesses() {}
 
   @Test

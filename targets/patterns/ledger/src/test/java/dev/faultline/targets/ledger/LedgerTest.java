@@ -131,7 +131,8 @@ final class LedgerTest {
       environment = "local",
       faults = {"kill", "partition"},
       runs = 1,
-      time = "5s")
+      time = "5s",
+      retries = 2)
   void processesKeepTheSamePromises() {}
 
   @Test

@@ -93,7 +93,8 @@ final class SagaTest {
       environment = "local",
       faults = {"kill", "partition"},
       runs = 1,
-      time = "5s")
+      time = "5s",
+      retries = 2)
   void processesKeepTheSamePromises() {}
 
   @Test

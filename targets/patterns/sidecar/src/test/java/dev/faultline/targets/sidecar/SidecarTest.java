@@ -39,7 +39,13 @@ final class SidecarTest {
   @SimTest(target = "sidecar:retry-non-idempotent", faults = "none", schedules = 30)
   void withoutAFaultNoPostIsRetried() {}
 
-  @FaultTest(target = "sidecar", workload = "breaker", faults = "clock.step", runs = 1, time = "4s")
+  @FaultTest(
+      target = "sidecar",
+      workload = "breaker",
+      faults = "clock.step",
+      runs = 1,
+      time = "4s",
+      retries = 2)
   void itHoldsAsProcesses() {}
 
   @Test

@@ -19,7 +19,8 @@ final class StreamProcessesTest {
       environment = "local",
       faults = {"kill", "partition"},
       runs = 1,
-      time = "5s")
+      time = "5s",
+      retries = 2)
   void itHoldsAsProcesses() {}
 
   @Test

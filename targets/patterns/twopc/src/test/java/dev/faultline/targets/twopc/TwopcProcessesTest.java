@@ -11,7 +11,8 @@ final class TwopcProcessesTest {
       target = "twopc",
       faults = {"kill", "partition"},
       runs = 1,
-      time = "6s")
+      time = "6s",
+      retries = 2)
   void itHoldsAsProcesses() {}
 
   @Test

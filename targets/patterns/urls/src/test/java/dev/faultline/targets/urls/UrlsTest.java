@@ -29,7 +29,13 @@ final class UrlsTest {
   @SimTest(target = "urls:seen-before-enqueue", faults = "none", schedules = 30)
   void withoutACrashNoUrlIsLost() {}
 
-  @FaultTest(target = "urls", workload = "crawl", faults = "pause", runs = 1, time = "5s")
+  @FaultTest(
+      target = "urls",
+      workload = "crawl",
+      faults = "pause",
+      runs = 1,
+      time = "5s",
+      retries = 2)
   void itHoldsAsProcesses() {}
 
   @Test
