@@ -23,6 +23,8 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- Each module checks the format of its own files. -->
     <spotless.check.skip>true</spotless.check.skip>
+    <!-- Error Prone's warnings stop no build, and take half of its time; an empty value shows them. -->
+    <faultline.lint.warnings>-XepDisableAllWarnings</faultline.lint.warnings>
   </properties>
 
   <dependencies>
@@ -176,10 +178,11 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms1500m</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:KnownInitializers=dev.faultline.node.Node.start</arg>
+            <arg>-Xplugin:ErrorProne ${faultline.lint.warnings} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:KnownInitializers=dev.faultline.node.Node.start</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -160,7 +160,7 @@ final class FaultTestTest {
     try (Stream<Path> files = Files.walk(out)) {
       return files
           .filter(file -> file.endsWith("run.json") && file.toString().contains(method))
-          .map(file -> Experiment.load(file.getParent()).time().toMillis())
+          .map(file -> Experiment.load(file.resolveSibling("")).time().toMillis())
           .sorted()
           .toList();
     }

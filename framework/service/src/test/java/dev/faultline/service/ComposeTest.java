@@ -34,7 +34,7 @@ final class ComposeTest {
       services:
         front:
           <<: *kv
-          entrypoint: java -cp /app dev.faultline.service.KvFront
+          entrypoint: java -XX:TieredStopAtLevel=1 -cp /app dev.faultline.service.KvFront
           command: 8080 http://store:${STORE_PORT:-8080}
           ports: ["18080:8080"]
           depends_on: [store]

@@ -44,7 +44,7 @@ final class KvImage {
         USER nobody
         ENV HOST=0.0.0.0
         EXPOSE 8080
-        ENTRYPOINT ["java", "-cp", "/app"]
+        ENTRYPOINT ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", "/app"]
         CMD ["dev.faultline.service.KvServer", "8080", "/tmp", "correct"]
         """);
     Process docker =
