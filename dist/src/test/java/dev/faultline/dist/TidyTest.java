@@ -93,7 +93,7 @@ class TidyTest {
                 allow("/harness/host/HostConnection", "compares a host's wall clock with ours"),
                 allow("/harness/host/HostLoop", "reads the host's wall clock"),
                 allow("/containers/LoopLeftovers", "tells a harness from a later process"),
-                allow("/containers/Shim", "freezes a wall clock where it stands"),
+                allow("/harness/nodes/Shim", "freezes a wall clock where it stands"),
                 allow("/local/ProcessLeftovers", "age of a process"),
                 allow("/local/DiskLeftovers", "tells a harness from a later process of its id"),
                 allow("/containers/ContainerLeftovers", "age of a network"))),

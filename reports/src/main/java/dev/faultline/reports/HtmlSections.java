@@ -50,6 +50,7 @@ final class HtmlSections {
       faults(html, input);
       html.close("section").line();
     }
+    remarks();
     section("Properties");
     properties(html, judgement.findings());
     html.close("section").line();
@@ -57,6 +58,18 @@ final class HtmlSections {
     functions(judgement);
     logs();
     asked();
+  }
+
+  private void remarks() {
+    List<Remarks.Remark> remarks = Remarks.of(input.history());
+    if (remarks.isEmpty()) {
+      return;
+    }
+    section("The nodes' processes");
+    for (Remarks.Remark remark : remarks) {
+      html.open("p").leaf("b", remark.label()).text(" " + remark.text()).close("p").line();
+    }
+    html.close("section").line();
   }
 
   private void section(String title) {

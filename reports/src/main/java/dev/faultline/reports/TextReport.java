@@ -78,6 +78,7 @@ public final class TextReport implements Report.Screen {
     }
     page.field("exercised", exercised(judgement));
     Measures.lines(findings.held()).forEach(line -> page.field("measured", line));
+    Remarks.of(input.history()).forEach(remark -> page.field(remark.label(), remark.text()));
     if (!valid) {
       held(page, judgement, findings, everything);
     }

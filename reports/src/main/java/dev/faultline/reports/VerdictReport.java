@@ -13,6 +13,7 @@ import dev.faultline.json.Json;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,6 +60,10 @@ public final class VerdictReport implements Report.Data {
     if (!judgement.sensitivity().isEmpty()) {
       map.put(
           "sensitivity", judgement.sensitivity().stream().map(VerdictReport::sensitivity).toList());
+    }
+    List<Remarks.Remark> remarks = Remarks.of(input.history());
+    if (!remarks.isEmpty()) {
+      map.put("remarks", remarks.stream().map(Remarks.Remark::facts).toList());
     }
     map.put("again", input.again());
     out.write(Json.pretty(map));

@@ -4,6 +4,7 @@ import dev.faultline.harness.Cluster.ClockReading;
 import dev.faultline.harness.Cluster.ClockState;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.IoErrors;
+import dev.faultline.harness.nodes.Shim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

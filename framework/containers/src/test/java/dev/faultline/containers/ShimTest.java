@@ -10,6 +10,7 @@ import dev.faultline.harness.Deployment.LogEvent;
 import dev.faultline.harness.Deployment.NodeSpec;
 import dev.faultline.harness.Environment;
 import dev.faultline.harness.Setup;
+import dev.faultline.harness.nodes.Shim;
 import dev.faultline.harness.reaper.ProcessReaper;
 import java.nio.file.Path;
 import java.time.Duration;

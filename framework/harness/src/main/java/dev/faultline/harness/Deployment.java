@@ -123,7 +123,7 @@ public record Deployment(
   public record NodeSpec(String id, String role, Launch launch) {}
 
   /** How a node is started. */
-  public sealed interface Launch {}
+  public sealed interface Launch permits Kit, Image, Program, Endpoint, Container, Cosimulated {}
 
   /**
    * A node of the kit, in a process of its own or in simulation.

@@ -1,5 +1,6 @@
 package dev.faultline.harness;
 
+import dev.faultline.harness.plan.Request;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,11 @@ public interface VirtualTime extends Environment {
     Scheduler scheduler();
 
     Cluster cluster(Environment.Request request);
+
+    /** A cluster whose {@link Cosimulated} nodes are processes; these set the pace of time. */
+    default Cluster cluster(Environment.Request request, Cosimulation processes) {
+      throw new EnvironmentException(request.target() + " needs the environment sim");
+    }
 
     /**
      * Everything random in the world is drawn anew from here on; what was drawn already stays, such

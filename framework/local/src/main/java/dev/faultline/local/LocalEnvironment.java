@@ -5,6 +5,8 @@ import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Environment;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.IoErrors;
+import dev.faultline.harness.plan.Request;
+import dev.faultline.harness.reaper.Signals;
 import dev.faultline.proxy.Carrier;
 import dev.faultline.proxy.WireProbe;
 import dev.faultline.spec.FaultKinds;

@@ -5,6 +5,7 @@ import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.IoErrors;
 import dev.faultline.harness.Reaper;
 import dev.faultline.harness.reaper.Processes;
+import dev.faultline.harness.reaper.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

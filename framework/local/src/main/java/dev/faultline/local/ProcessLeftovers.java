@@ -4,6 +4,7 @@ import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.Reaper;
 import dev.faultline.harness.reaper.JvmCommand;
 import dev.faultline.harness.reaper.Processes;
+import dev.faultline.harness.reaper.Signals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

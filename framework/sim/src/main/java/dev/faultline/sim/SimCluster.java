@@ -1,6 +1,7 @@
 package dev.faultline.sim;
 
 import dev.faultline.harness.Cluster;
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Environment;
 import dev.faultline.harness.EnvironmentException;
@@ -36,9 +37,16 @@ final class SimCluster implements Cluster {
   private final Map<String, SimNode> nodes = new LinkedHashMap<>();
   private final Map<String, ChannelListener> clients = new LinkedHashMap<>();
   private final SimProcesses processes;
+  private final @Nullable Cosimulation outside;
   private long sent;
 
-  SimCluster(SimLoop loop, long seed, Environment.Request request, @Nullable Trace trace) {
+  SimCluster(
+      SimLoop loop,
+      long seed,
+      Environment.Request request,
+      @Nullable Trace trace,
+      @Nullable Cosimulation outside) {
+    this.outside = outside;
     this.loop = loop;
     this.links = new SimLinks(loop, nodes, seed);
     this.request = request;
@@ -58,7 +66,8 @@ final class SimCluster implements Cluster {
               new Config(spec.role(), members, options),
               (to, message) -> send(lines, spec.id(), to, message),
               request.events(),
-              trace));
+              trace,
+              outside));
     }
   }
 
@@ -71,108 +80,40 @@ final class SimCluster implements Cluster {
   private void send(Map<String, SimLinks.Line> lines, String from, String to, Message message) {
     SimLinks.Line known = lines.get(to);
     SimLinks.Line line = known == null ? links.line(new Link(from, to)) : known;
-    Packet parcel =
-        trace == null
-            ? new Packet(from, to, line.receiver(), message)
-            : new TracedParcel(from, to, line.receiver(), message, trace, ++sent);
-    links.send(line, 0, parcel);
-  }
-
-  /** A message on its way. */
-  class Packet implements SimLinks.Payload {
-    final String from;
-    final String to;
-    final Message message;
-    private final @Nullable SimNode node;
-
-    Packet(String from, String to, @Nullable SimNode node, Message message) {
-      this.from = from;
-      this.to = to;
-      this.node = node;
-      this.message = message;
-    }
-
-    @Override
-    public void arrive() {
-      if (node != null) {
-        node.receive(this);
-      } else {
-        ChannelListener client = clients.get(to);
-        if (client != null) {
-          seen();
-          client.message(message);
-        } else {
-          lost(Trace.Loss.NOBODY);
-        }
-      }
-    }
-
-    /** The receiver is about to see it. */
-    void seen() {}
-
-    @Override
-    public boolean changeable() {
-      return !"".equals(message.field(Message.UNCHECKED));
-    }
-
-    @Override
-    public @Nullable Packet changed(long draw) {
-      if (!(message.field(Message.UNCHECKED) instanceof String bytes)) {
-        return null;
-      }
-      char[] other = bytes.toCharArray();
-      other[(int) (draw % other.length)] ^= (char) (1 + draw / other.length % 255);
-      Packet whole = this;
-      return new Packet(from, to, node, message.with(Message.UNCHECKED, String.valueOf(other))) {
-        @Override
-        void seen() {
-          whole.seen();
-        }
-
-        @Override
-        public void lost(Trace.Loss why) {
-          whole.lost(why);
-        }
-
-        @Override
-        public void held() {
-          whole.held();
-        }
-      };
+    SimNode node = line.receiver();
+    Packet plain = new Packet(from, to, node == null ? this::arriveOutside : node.inbox(), message);
+    Packet packet = trace == null ? plain : new Packet.Traced(plain, trace, loop, ++sent);
+    long latency = outside == null ? 0 : outside.latency(from, to);
+    if (latency == 0) {
+      links.send(line, 0, packet);
+    } else {
+      SimLoop.Event unused = loop.at(loop.now() + latency, () -> links.send(line, 0, packet));
     }
   }
 
-  private final class TracedParcel extends Packet {
-    private final Trace trace;
-    private final long id;
-
-    TracedParcel(
-        String from, String to, @Nullable SimNode node, Message message, Trace trace, long id) {
-      super(from, to, node, message);
-      this.trace = trace;
-      this.id = id;
-      trace.sent(loop.now(), id, from, to, message);
+  /** Hands a message to a client or a service. */
+  private void arriveOutside(Packet packet) {
+    ChannelListener client = clients.get(packet.to);
+    if (client != null) {
+      packet.seen();
+      client.message(packet.message);
+      return;
     }
-
-    @Override
-    void seen() {
-      trace.delivered(loop.now(), id);
-    }
-
-    @Override
-    public void lost(Trace.Loss why) {
-      trace.lost(loop.now(), id, why);
-    }
-
-    @Override
-    public void held() {
-      trace.held(loop.now(), id);
+    Message answer = outside == null ? null : outside.serve(packet.to, packet.from, packet.message);
+    if (answer == null) {
+      packet.lost(Trace.Loss.NOBODY);
+    } else {
+      packet.seen();
+      send(links.from(packet.to), packet.to, packet.from, answer);
     }
   }
 
   @Override
   public CompletableFuture<Void> start() {
     nodes.values().forEach(SimNode::start);
+    if (outside != null) {
+      outside.awaitStart();
+    }
     return CompletableFuture.completedFuture(null);
   }
 
@@ -366,6 +307,13 @@ final class SimCluster implements Cluster {
 
   @Override
   public CompletableFuture<Void> setClock(String id, ClockState state) {
+    try {
+      if (outside != null) {
+        outside.steer(id, state);
+      }
+    } catch (EnvironmentException unreachable) {
+      return CompletableFuture.failedFuture(unreachable);
+    }
     node(id).steer(state);
     return CompletableFuture.completedFuture(null);
   }

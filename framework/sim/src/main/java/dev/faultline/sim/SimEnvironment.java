@@ -1,10 +1,13 @@
 package dev.faultline.sim;
 
 import dev.faultline.harness.Cluster;
+import dev.faultline.harness.Cosimulated;
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Scheduler;
 import dev.faultline.harness.Trace;
 import dev.faultline.harness.VirtualTime;
+import dev.faultline.harness.plan.Request;
 import dev.faultline.spec.FaultKinds;
 import java.time.Duration;
 import java.util.Map;
@@ -33,6 +36,9 @@ public final class SimEnvironment implements VirtualTime {
 
   @Override
   public Set<String> capabilities(Deployment deployment) {
+    if (deployment.nodes().getFirst().launch() instanceof Cosimulated processes) {
+      return processes.faults();
+    }
     boolean kit = deployment.nodes().stream().allMatch(n -> n.launch() instanceof Deployment.Kit);
     if (!kit) {
       return Set.of();
@@ -44,6 +50,9 @@ public final class SimEnvironment implements VirtualTime {
 
   @Override
   public Map<String, String> refusals(Deployment deployment) {
+    if (deployment.nodes().getFirst().launch() instanceof Cosimulated processes) {
+      return processes.refusals();
+    }
     Map<String, String> refusals = new TreeMap<>();
     Set<String> can = capabilities(deployment);
     for (String kind : FaultKinds.all()) {
@@ -71,7 +80,16 @@ public final class SimEnvironment implements VirtualTime {
 
       @Override
       public Cluster cluster(Request request) {
-        SimCluster fresh = new SimCluster(loop, seed, request, trace);
+        return made(new SimCluster(loop, seed, request, trace, null));
+      }
+
+      @Override
+      public Cluster cluster(Request request, Cosimulation processes) {
+        loop.pace(processes);
+        return made(new SimCluster(loop, seed, request, trace, processes));
+      }
+
+      private Cluster made(SimCluster fresh) {
         cluster = fresh;
         return fresh;
       }

@@ -1,5 +1,6 @@
 package dev.faultline.sim;
 
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.Scheduler;
 import dev.faultline.harness.StormException;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class SimLoop implements Scheduler {
 
   private long now;
   private long orders;
+  private @Nullable Cosimulation processes;
 
   /** Something to come, and its place in time. */
   abstract static class Event implements Task {
@@ -89,6 +91,11 @@ final class SimLoop implements Scheduler {
     Event unused = at(now, task);
   }
 
+  /** From now on time passes only as fast as these processes allow. */
+  void pace(Cosimulation outside) {
+    processes = outside;
+  }
+
   /** See {@link dev.faultline.harness.VirtualTime.World#run}. */
   boolean run(CompletableFuture<?> until, Duration bound) {
     long end = now + bound.toNanos();
@@ -100,6 +107,13 @@ final class SimLoop implements Scheduler {
         return false;
       }
       long time = from.first();
+      if (processes != null && time > now) {
+        now = processes.advance(now, time);
+        atOnce = 0;
+        // What they wrote meanwhile may arrive before the event that was next.
+        processes.poll();
+        continue;
+      }
       Event next = from.pop();
       atOnce = time == now ? atOnce + 1 : 0;
       if (atOnce > MOST_AT_ONCE) {

@@ -1,10 +1,12 @@
 package dev.faultline.sim;
 
 import dev.faultline.harness.Cluster.ClockState;
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Environment.NodeEvents;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.Trace;
+import dev.faultline.harness.nodes.KitNodes;
 import dev.faultline.node.Clock;
 import dev.faultline.node.Config;
 import dev.faultline.node.Disk;
@@ -15,7 +17,6 @@ import dev.faultline.node.Network;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timers;
 import dev.faultline.spec.Unsynced;
-import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,8 @@ final class SimNode {
   private final Network network;
   private final NodeEvents events;
   private final @Nullable Trace trace;
+  private final @Nullable Cosimulation outside;
+  private final Consumer<Packet> inbox = packet -> receive(packet, incarnation());
   private final SimClock clock;
   private final SimDisk disk;
   private final Disk heard;
@@ -55,7 +59,9 @@ final class SimNode {
       Config config,
       Network network,
       NodeEvents events,
-      @Nullable Trace trace) {
+      @Nullable Trace trace,
+      @Nullable Cosimulation outside) {
+    this.outside = outside;
     this.loop = loop;
     this.seed = seed;
     this.spec = spec;
@@ -96,27 +102,22 @@ final class SimNode {
   }
 
   void start() {
-    if (!(spec.launch() instanceof Deployment.Kit kit)) {
-      throw new EnvironmentException(spec.id() + " is not a node of the kit; use --env containers");
-    }
+    Node fresh = fresh();
     incarnation++;
     seq = 0;
-    Node fresh = fresh(kit);
     node = fresh;
     turned(Trace.Turn.STARTED);
     event("started", Map.of("pid", (long) incarnation));
     run(() -> fresh.start(new NodeEnv(incarnation)));
   }
 
-  private static Node fresh(Deployment.Kit kit) {
-    try {
-      return kit.type().getConstructor().newInstance();
-    } catch (NoSuchMethodException | InstantiationException | IllegalAccessException e) {
-      throw new EnvironmentException(
-          kit.type().getName() + ": a node needs a public constructor without parameters", e);
-    } catch (InvocationTargetException e) {
-      throw new EnvironmentException(kit.type().getName() + ": " + e.getCause(), e);
+  private Node fresh() {
+    if (spec.launch() instanceof Deployment.Kit kit) {
+      return KitNodes.instance(kit);
+    } else if (outside != null) {
+      return outside.node(spec.id());
     }
+    throw new EnvironmentException(spec.id() + " is not a node of the kit; use --env containers");
   }
 
   /** Ends the process, because of a fault or of its own code. */
@@ -182,14 +183,17 @@ final class SimNode {
   }
 
   private void turned(Trace.Turn turn) {
+    if (outside != null) {
+      outside.turn(spec.id(), turn);
+    }
     if (trace != null) {
       trace.turned(loop.now(), spec.id(), incarnation, turn);
     }
   }
 
   void pause() {
-    paused = true;
     turned(Trace.Turn.PAUSED);
+    paused = true;
   }
 
   /** What came due while it was frozen comes now, in an order drawn from the seed. */
@@ -206,11 +210,12 @@ final class SimNode {
     timers.forEach(LocalTimer::arm);
   }
 
-  void receive(SimCluster.Packet parcel) {
-    receive(parcel, incarnation);
+  /** Takes the messages that arrive. */
+  Consumer<Packet> inbox() {
+    return inbox;
   }
 
-  private void receive(SimCluster.Packet parcel, int of) {
+  private void receive(Packet parcel, int of) {
     Node now = node;
     if (now == null || incarnation != of) {
       parcel.lost(Trace.Loss.NOBODY);

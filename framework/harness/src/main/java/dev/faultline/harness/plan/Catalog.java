@@ -1,5 +1,6 @@
 package dev.faultline.harness.plan;
 
+import dev.faultline.harness.CosimulatedTarget;
 import dev.faultline.harness.Environment;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.Reaper;
@@ -40,10 +41,10 @@ public final class Catalog {
         .toList();
   }
 
-  /** The ids of the targets that run in an environment. */
+  /** The ids of the targets that run in an environment without being given a program. */
   public static List<String> targetsIn(String environment) {
     return targets().stream()
-        .filter(t -> t.environments().contains(environment))
+        .filter(t -> t.environments().contains(environment) && !(t instanceof CosimulatedTarget))
         .map(Target::id)
         .toList();
   }

@@ -20,7 +20,9 @@ final class Choices {
 
   static Workload workload(Target target, @Nullable String asked) {
     if (asked != null) {
-      Workload workload = Catalog.workload(asked);
+      // A workload called TARGET.NAME is that target's own, and NAME is enough to ask for it.
+      String own = target.id() + "." + asked;
+      Workload workload = Catalog.workload(target.interfaces().contains(own) ? own : asked);
       if (!target.interfaces().contains(workload.clientInterface().id())) {
         throw new EnvironmentException(
             "workload '%s' needs the client interface '%s', and %s offers: %s"

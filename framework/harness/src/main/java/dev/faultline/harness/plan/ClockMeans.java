@@ -1,5 +1,6 @@
 package dev.faultline.harness.plan;
 
+import dev.faultline.harness.Cosimulated;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Deployment.Image;
 import dev.faultline.harness.Deployment.Kit;
@@ -143,7 +144,8 @@ final class ClockMeans {
   }
 
   private static boolean preloads(NodeSpec node) {
-    return (node.launch() instanceof Image image && image.dynamic())
+    return node.launch() instanceof Cosimulated
+        || (node.launch() instanceof Image image && image.dynamic())
         || (node.launch() instanceof Kit kit && kit.preloaded());
   }
 }

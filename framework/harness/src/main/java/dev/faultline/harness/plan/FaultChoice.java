@@ -1,5 +1,6 @@
 package dev.faultline.harness.plan;
 
+import dev.faultline.harness.CosimulatedTarget;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Deployment.Endpoint;
 import dev.faultline.harness.Deployment.Image;
@@ -10,6 +11,7 @@ import dev.faultline.harness.Target;
 import dev.faultline.harness.Workload;
 import dev.faultline.json.Durations;
 import dev.faultline.spec.Claim;
+import dev.faultline.spec.Fault;
 import dev.faultline.spec.FaultKinds;
 import dev.faultline.spec.FaultPlan;
 import dev.faultline.spec.RunSpec;
@@ -173,7 +175,17 @@ public final class FaultChoice {
                   target.id(),
                   Durations.format(plan.timing().detection())));
     }
-    return faults;
+    return target instanceof CosimulatedTarget
+        ? new FaultPlan(faults.faults().stream().map(FaultChoice::sparingClients).toList())
+        : faults;
+  }
+
+  /** Such a program is judged by how many requests it serves, so its clients always reach it. */
+  private static Fault sparingClients(Fault fault) {
+    return fault instanceof Fault.Partition p && p.shape().equals(NodeSplits.CLIENTS)
+        ? new Fault.Partition(
+            p.id(), p.from(), p.lasting(), NodeSplits.HALVES, p.direction(), p.mode())
+        : fault;
   }
 
   private static List<String> storing(Target target, Map<String, String> members) {

@@ -8,6 +8,9 @@ import java.util.random.RandomGenerator;
 
 /** Seeded ways to divide nodes. */
 final class NodeSplits {
+  static final Shape HALVES = new Shape.Split(Part.HALVES, "", "*");
+  static final Shape CLIENTS = new Shape.Isolate("clients");
+
   private NodeSplits() {}
 
   /** Two groups of any size. */
@@ -25,8 +28,8 @@ final class NodeSplits {
    */
   static Shape split(List<String> nodes, String telling, RandomGenerator random) {
     return switch (random.nextInt(nodes.size() > 2 ? 4 : 2)) {
-      case 0 -> new Shape.Split(Part.HALVES, "", "*");
-      case 1 -> new Shape.Isolate("clients");
+      case 0 -> HALVES;
+      case 1 -> CLIENTS;
       case 2 -> new Shape.Split(Part.MINORITY, telling, "*");
       default -> new Shape.Split(Part.MAJORITY, telling, "*");
     };

@@ -1,6 +1,7 @@
 package dev.faultline.harness.plan;
 
 import dev.faultline.harness.Client;
+import dev.faultline.harness.CosimulatedTarget;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Environment;
 import dev.faultline.harness.EnvironmentException;
@@ -97,6 +98,8 @@ public final class Planner {
     FaultPlan asked = request.plan();
     if (asked == null && showing != null) {
       asked = DefectPlans.plan(showing, time);
+    } else if (asked == null && request.faults() == null && target instanceof CosimulatedTarget) {
+      asked = FaultPlan.NONE;
     } else if (asked == null) {
       List<String> kinds =
           ClockMeans.possible(

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run;
 
+import dev.faultline.harness.CosimulatedTarget;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.IoErrors;
 import dev.faultline.harness.Report;
@@ -17,6 +18,7 @@ import dev.faultline.harness.plan.Request;
 import dev.faultline.history.History;
 import dev.faultline.history.HistoryException;
 import dev.faultline.history.HistoryFile;
+import dev.faultline.history.HistoryWriter;
 import dev.faultline.json.Json;
 import dev.faultline.json.JsonException;
 import dev.faultline.json.JsonView;
@@ -97,7 +99,31 @@ public final class Experiment {
     RunSpec carriedOut = perform(stage, dir);
     progress.phase("check");
     RunResult result = judge(carriedOut, dir, Long.MAX_VALUE, CHECK_TIME).noting(stage.notes());
-    Explainer.write(result, Explainer.Limits.NOTHING);
+    if (!isCosimulated(spec)) {
+      // With processes a repetition may take as long as the run did.
+      Explainer.write(result, Explainer.Limits.NOTHING);
+    }
+    report(result);
+    return result;
+  }
+
+  /** Whether the nodes of a simulated run are real processes. */
+  public static boolean isCosimulated(RunSpec spec) {
+    return Catalog.targets().stream()
+        .anyMatch(
+            target -> target instanceof CosimulatedTarget && target.id().equals(spec.target()));
+  }
+
+  /** Makes a run directory of a run that was carried out in memory, and cannot be repeated. */
+  public static RunResult store(RunSpec spec, History history, Path dir) {
+    boolean unused = RunFiles.create(dir);
+    WholeFile.write(dir.resolve(RUN), Json.pretty(spec.toJson()));
+    try (HistoryWriter writer = new HistoryWriter(dir.resolve(HISTORY), spec.id())) {
+      history.entries().forEach(writer::append);
+    } catch (IOException e) {
+      throw IoErrors.about(dir, "the run cannot be recorded", e);
+    }
+    RunResult result = judge(spec, dir, Long.MAX_VALUE, CHECK_TIME);
     report(result);
     return result;
   }

@@ -1,6 +1,7 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.checker.Verdict;
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.VirtualTime;
 import dev.faultline.harness.WholeFile;
 import dev.faultline.harness.explain.Explanation;
@@ -90,6 +91,7 @@ public final class Explainer {
 
   private static boolean explicable(RunResult result) {
     return result.judgement().headline() != null
+        && Cosimulation.isRepeatable(result.history())
         && Catalog.environment(result.run().environment()) instanceof VirtualTime;
   }
 

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -50,6 +51,7 @@ final class RealTimeRun {
   private final Planner.ResolvedRun resolved;
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private final RunOptions manner;
+  private final List<String> notes = new ArrayList<>();
   private volatile Runnable ended = () -> {};
   private volatile @Nullable String brokenFirst;
 
@@ -119,7 +121,7 @@ final class RealTimeRun {
   List<String> notes() {
     String broken = brokenFirst;
     return broken == null
-        ? List.of()
+        ? List.copyOf(notes)
         : List.of("its main phase ended early, when " + broken + " was broken for certain");
   }
 
@@ -144,21 +146,22 @@ final class RealTimeRun {
   private RunSpec performVirtually(VirtualTime virtual, Path nodeDir) {
     try (Teardown teardown = new Teardown(spec.id())) {
       HistoryWriter writer = teardown.with("the history", history());
-      RunSpec ran =
-          spec.withVersions(
-              VirtualRun.perform(
-                  virtual,
-                  resolved,
-                  spec.plan(),
-                  spec.id(),
-                  nodeDir,
-                  entry -> {
-                    writer.append(entry);
-                    progress.entry(entry);
-                  },
-                  progress::phase,
-                  null,
-                  null));
+      VirtualRun.Performed performed =
+          VirtualRun.perform(
+              virtual,
+              resolved,
+              spec.plan(),
+              spec.id(),
+              nodeDir,
+              entry -> {
+                writer.append(entry);
+                progress.entry(entry);
+              },
+              progress::phase,
+              null,
+              null);
+      notes.addAll(performed.notes());
+      RunSpec ran = spec.withVersions(performed.versions());
       WholeFile.write(dir.resolve(Experiment.RUN), Json.pretty(ran.toJson()));
       return ran;
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record RunResult(
     RunSpec run, History history, Judgement judgement, Path dir, List<String> notes) {
   /** The same with more to be known. */
-  RunResult noting(List<String> more) {
+  public RunResult noting(List<String> more) {
     return new RunResult(
         run, history, judgement, dir, Stream.concat(notes.stream(), more.stream()).toList());
   }

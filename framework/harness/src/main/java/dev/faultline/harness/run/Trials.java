@@ -16,7 +16,6 @@ import dev.faultline.history.Entry;
 import dev.faultline.history.History;
 import dev.faultline.spec.FaultPlan;
 import dev.faultline.spec.RunSpec;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,7 +139,7 @@ public final class Trials {
             Planner.resolve(spec, resolved),
             spec.plan(),
             spec.id(),
-            Path.of("nodes"),
+            null,
             entries::add,
             phase -> {},
             trace,

@@ -1,6 +1,8 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.harness.Cluster;
+import dev.faultline.harness.CosimulatedTarget;
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.Environment;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.Reaper;
@@ -8,17 +10,21 @@ import dev.faultline.harness.Scheduler;
 import dev.faultline.harness.StormException;
 import dev.faultline.harness.Trace;
 import dev.faultline.harness.VirtualTime;
+import dev.faultline.harness.Workload;
 import dev.faultline.harness.plan.Planner;
 import dev.faultline.history.Entry;
+import dev.faultline.history.History;
 import dev.faultline.spec.FaultPlan;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One run in virtual time, on the caller's thread: no files, no processes. */
+/** One run in virtual time, on the caller's thread; only a {@link Cosimulation} has processes. */
 final class VirtualRun {
   /** Virtual time beyond the main phase and recovery in which a run must have ended. */
   private static final Duration SLACK = Duration.ofMinutes(10);
@@ -38,24 +44,38 @@ final class VirtualRun {
   private VirtualRun() {}
 
   /**
+   * What a run leaves besides its history.
+   *
+   * @param versions and means, for the record
+   * @param notes what there is to say of how it went
+   */
+  record Performed(Map<String, String> versions, List<String> notes) {}
+
+  /**
    * Carries a run out and hands on every entry of its history.
    *
+   * @param nodeDir for the logs of nodes that are processes; null if none are kept
    * @param trace told of everything, if not null
    * @param branch where the run leaves its course, if it does
-   * @return versions and means, for the record
    */
-  static Map<String, String> perform(
+  static Performed perform(
       VirtualTime environment,
       Planner.ResolvedRun resolved,
       FaultPlan faults,
       String runId,
-      Path nodeDir,
+      @Nullable Path nodeDir,
       Consumer<Entry> sink,
       Consumer<String> onPhase,
       @Nullable Trace trace,
       @Nullable Branch branch) {
     VirtualTime.World world = environment.world(resolved.plan().setup().seed(), trace);
-    Recorder recorder = new Recorder(world.scheduler(), traced(world.scheduler(), sink, trace));
+    List<Entry> entries = new ArrayList<>();
+    Cosimulation processes =
+        resolved.target() instanceof CosimulatedTarget target
+            ? target.cosimulation(resolved.plan(), resolved.workload(), faults, nodeDir)
+            : null;
+    Consumer<Entry> kept = processes == null ? sink : sink.andThen(entries::add);
+    Recorder recorder = new Recorder(world.scheduler(), traced(world.scheduler(), kept, trace));
     RunPhases conductor =
         new RunPhases(
             world.scheduler(),
@@ -66,19 +86,20 @@ final class VirtualRun {
             faults,
             resolved.finish(),
             onPhase);
+    Environment.Request request =
+        new Environment.Request(
+            runId,
+            nodeDir == null ? Path.of("nodes") : nodeDir,
+            resolved.target().id(),
+            resolved.plan().setup(),
+            resolved.deployment(),
+            conductor.clients(),
+            conductor.hosted(),
+            resolved.workload().clientInterface().id(),
+            conductor,
+            NOTHING_TO_GUARD);
     Cluster cluster =
-        world.cluster(
-            new Environment.Request(
-                runId,
-                nodeDir,
-                resolved.target().id(),
-                resolved.plan().setup(),
-                resolved.deployment(),
-                conductor.clients(),
-                conductor.hosted(),
-                resolved.workload().clientInterface().id(),
-                conductor,
-                NOTHING_TO_GUARD));
+        processes == null ? world.cluster(request) : world.cluster(request, processes);
     conductor.attach(cluster);
     if (branch != null) {
       Scheduler.Task unused =
@@ -91,15 +112,28 @@ final class VirtualRun {
                     conductor.branch(branch.salt());
                   });
     }
+    try (processes) {
+      conduct(world, cluster, conductor, resolved.plan(), runId, recorder);
+      if (processes == null) {
+        return new Performed(cluster.versions(), List.of());
+      }
+      for (Map<String, @Nullable Object> remark : processes.remarks(History.of(entries))) {
+        recorder.note(Cosimulation.REMARK, remark);
+      }
+      return new Performed(cluster.versions(), processes.notes());
+    }
+  }
+
+  private static void conduct(
+      VirtualTime.World world,
+      Cluster cluster,
+      RunPhases conductor,
+      Workload.Plan plan,
+      String runId,
+      Recorder recorder) {
     CompletableFuture<Void> done =
         cluster.start().thenCompose(started -> conductor.conduct(cluster, () -> {}));
-    Duration bound =
-        resolved
-            .plan()
-            .setup()
-            .time()
-            .plus(resolved.plan().timing().recovery().multipliedBy(2))
-            .plus(SLACK);
+    Duration bound = plan.setup().time().plus(plan.timing().recovery().multipliedBy(2)).plus(SLACK);
     try {
       if (!world.run(done, bound)) {
         throw new EnvironmentException(
@@ -109,7 +143,6 @@ final class VirtualRun {
     } catch (StormException e) {
       recorder.phase(Map.of("name", "storm", "why", String.valueOf(e.getMessage())));
     }
-    return cluster.versions();
   }
 
   private static Consumer<Entry> traced(

@@ -4,6 +4,7 @@ import dev.faultline.harness.plan.PlanningContext;
 import dev.faultline.harness.run.Trials;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -91,6 +92,11 @@ public final class Campaign {
   /** Where it stands; cheap. */
   public SearchProgress pulse() {
     return tally.pulse();
+  }
+
+  /** Of each cause the failing run with the lowest index. */
+  public Map<Cause, Trials.Trial> firstFailures() {
+    return tally.kept();
   }
 
   /** What was done so far. */

@@ -1,5 +1,6 @@
 package dev.faultline.harness.search;
 
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.VirtualTime;
 import dev.faultline.harness.explain.Explanation.Smallest;
@@ -43,7 +44,9 @@ public final class Diagnosis {
 
   /** Whether there is a failure that the simulator may know more of. */
   public static boolean isPossible(RunResult run) {
-    if (run.judgement().headline() == null || !run.run().service().isEmpty()) {
+    if (run.judgement().headline() == null
+        || !run.run().service().isEmpty()
+        || !Cosimulation.isRepeatable(run.history())) {
       return false;
     }
     try {

@@ -14,6 +14,10 @@ import java.util.TreeMap;
 final class Tally {
   private final Map<Cause, Found> findings = new TreeMap<>();
   private final Map<String, Long> goals = new TreeMap<>();
+
+  /** Of each cause the failure with the lowest index: real processes may never repeat it. */
+  private final Map<Cause, Trial> kept = new TreeMap<>();
+
   private final Distinct states = new Distinct();
   private final Distinct pairs = new Distinct();
   private long schedules;
@@ -36,12 +40,18 @@ final class Tally {
     if (cause != null) {
       invalid++;
       List<FailedSchedule> first = List.of(FailedSchedule.of(index, trial));
-      findings.merge(cause, new Found(cause, first, 1), Found::plus);
+      if (findings.merge(cause, new Found(cause, first, 1), Found::plus).index() == index) {
+        kept.put(cause, trial);
+      }
     } else if (judgement.heldUnderFewerFaults()) {
       fewer++;
     } else if (judgement.status() != Status.VALID) {
       notCounted++;
     }
+  }
+
+  synchronized Map<Cause, Trial> kept() {
+    return new TreeMap<>(kept);
   }
 
   synchronized SearchProgress pulse() {

@@ -1,30 +1,19 @@
 package dev.faultline.node.process;
 
-import dev.faultline.node.Clock;
-import dev.faultline.node.Config;
 import dev.faultline.node.Disk;
-import dev.faultline.node.Env;
-import dev.faultline.node.KeyedRandom;
 import dev.faultline.node.Message;
-import dev.faultline.node.Network;
-import dev.faultline.node.Timers;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** All that a node may touch, as a process. Used on the loop's thread alone. */
-final class ProcessEnv implements Env, Network {
+/** The surroundings of a node in a process of its own, which dials the others. */
+final class ProcessEnv extends RealEnv {
   private final NodeLaunch launch;
-  private final SteeredClock clock;
-  private final Loop loop;
-  private final Disk disk;
   private final Control control;
   private final Inbound inbound;
   private final BiConsumer<String, Message> toSelf;
   private final Map<String, PeerLink> peers = new LinkedHashMap<>();
-  private final Map<String, RandomGenerator> randoms = new LinkedHashMap<>();
 
   ProcessEnv(
       NodeLaunch launch,
@@ -34,10 +23,8 @@ final class ProcessEnv implements Env, Network {
       Control control,
       Inbound inbound,
       BiConsumer<String, Message> toSelf) {
+    super(launch.self(), launch.incarnation(), launch.config(), launch.seed(), clock, loop, disk);
     this.launch = launch;
-    this.clock = clock;
-    this.loop = loop;
-    this.disk = disk;
     this.control = control;
     this.inbound = inbound;
     this.toSelf = toSelf;
@@ -48,26 +35,6 @@ final class ProcessEnv implements Env, Network {
 
   void dialPeers() {
     peers.values().forEach(PeerLink::start);
-  }
-
-  @Override
-  public String self() {
-    return launch.self();
-  }
-
-  @Override
-  public int incarnation() {
-    return launch.incarnation();
-  }
-
-  @Override
-  public Config config() {
-    return launch.config();
-  }
-
-  @Override
-  public Network network() {
-    return this;
   }
 
   @Override
@@ -87,35 +54,7 @@ final class ProcessEnv implements Env, Network {
   }
 
   @Override
-  public Clock clock() {
-    return clock;
-  }
-
-  @Override
-  public Timers timers() {
-    return loop;
-  }
-
-  @Override
-  public Disk disk() {
-    return disk;
-  }
-
-  @Override
-  public RandomGenerator random(String site) {
-    return randoms.computeIfAbsent(
-        site,
-        s ->
-            KeyedRandom.of(
-                launch.seed(), "node", launch.self(), Integer.toString(launch.incarnation()), s));
-  }
-
-  @Override
-  public void event(String name, @Nullable Object... facts) {
-    Map<String, @Nullable Object> map = new LinkedHashMap<>();
-    for (int i = 0; i < facts.length; i += 2) {
-      map.put(String.valueOf(facts[i]), facts[i + 1]);
-    }
-    control.event(name, map);
+  void tell(String name, Map<String, @Nullable Object> facts) {
+    control.event(name, facts);
   }
 }

@@ -1,4 +1,4 @@
-package dev.faultline.containers;
+package dev.faultline.harness.nodes;
 
 import dev.faultline.harness.Cluster.ClockState;
 import dev.faultline.harness.EnvironmentException;
@@ -18,10 +18,11 @@ import java.time.Instant;
 
 /**
  * The control file of the library that is preloaded into a node's processes ({@code
- * images/shim/control.h} has its layout). Both sides map it, so that a change is seen at once. What
- * is wrong ends by itself unless it is renewed: then nobody is left who would end it.
+ * framework/containers/images/shim/control.h} has its layout). Both sides map it, so that a change
+ * is seen at once. What is wrong ends by itself unless it is renewed: then nobody is left who would
+ * end it.
  */
-final class Shim {
+public final class Shim {
   private static final int SIZE = 4096;
   private static final long MAGIC = 0x314d494853544c46L;
   private static final VarHandle WORD =
@@ -40,7 +41,7 @@ final class Shim {
   private ClockState clock = ClockState.TRUE;
 
   /** Makes the file, with which nothing is wrong, or finds it as it was made. */
-  Shim(Path file, Duration lease) {
+  public Shim(Path file, Duration lease) {
     this.lease = lease;
     try (FileChannel channel =
         FileChannel.open(
@@ -49,13 +50,13 @@ final class Shim {
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
       words = channel.map(FileChannel.MapMode.READ_WRITE, 0, SIZE);
     } catch (IOException e) {
-      throw new EnvironmentException("containers: " + file + ": " + IoErrors.reason(e), e);
+      throw new EnvironmentException(file + ": " + IoErrors.reason(e), e);
     }
     put(0, MAGIC);
   }
 
   /** Sets how the wall clock is wrong, absolutely. An unchanged rate keeps its gain. */
-  synchronized void set(ClockState state) {
+  public synchronized void set(ClockState state) {
     long now = System.nanoTime();
     put(VERSION, get(VERSION) | 1);
     if (state.frozen() != clock.frozen()) {
@@ -83,14 +84,14 @@ final class Shim {
   }
 
   /** Whoever wants it to go on is still there. */
-  synchronized void renew(Duration term) {
+  public synchronized void renew(Duration term) {
     if (!clock.equals(ClockState.TRUE)) {
       put(UNTIL, System.nanoTime() + term.toNanos());
     }
   }
 
   /** How often the node's own processes were told a wrong time. */
-  long wrongReadings() {
+  public long wrongReadings() {
     return get(WRONG_READINGS);
   }
 

@@ -1,7 +1,6 @@
-package dev.faultline.local;
+package dev.faultline.harness.reaper;
 
 import dev.faultline.harness.EnvironmentException;
-import dev.faultline.harness.reaper.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
 /** Stops and continues processes, and waits for the kernel to show it. */
-final class Signals {
+public final class Signals {
   private static final Duration SHOWN_WITHIN = Duration.ofSeconds(3);
 
   /** Has {@code kill} built in; as a program, small container images lack it. */
@@ -18,18 +17,18 @@ final class Signals {
 
   private Signals() {}
 
-  static boolean available() {
+  public static boolean available() {
     return Files.isExecutable(SHELL);
   }
 
   /** SIGSTOP; returns the state that the kernel shows then: {@code T}. */
-  static char stop(String node, long pid) throws InterruptedException {
+  public static char stop(String node, long pid) throws InterruptedException {
     send(node, "-STOP", pid);
     return await(node, pid, state -> state == 'T', "stopped");
   }
 
   /** SIGCONT; returns the state that the kernel shows then: any but {@code T}. */
-  static char resume(String node, long pid) throws InterruptedException {
+  public static char resume(String node, long pid) throws InterruptedException {
     send(node, "-CONT", pid);
     return await(node, pid, state -> state != 'T', "going on");
   }

@@ -1,0 +1,90 @@
+package dev.faultline.sim;
+
+import dev.faultline.harness.Trace;
+import dev.faultline.node.Message;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A message on its way to a node, a client or a service. */
+class Packet implements SimLinks.Payload {
+  final String from;
+  final String to;
+  final Message message;
+  private final Consumer<Packet> receiver;
+
+  Packet(String from, String to, Consumer<Packet> receiver, Message message) {
+    this.from = from;
+    this.to = to;
+    this.receiver = receiver;
+    this.message = message;
+  }
+
+  @Override
+  public void arrive() {
+    receiver.accept(this);
+  }
+
+  /** The receiver is about to see it. */
+  void seen() {}
+
+  @Override
+  public boolean changeable() {
+    return !"".equals(message.field(Message.UNCHECKED));
+  }
+
+  @Override
+  public @Nullable Packet changed(long draw) {
+    if (!(message.field(Message.UNCHECKED) instanceof String bytes)) {
+      return null;
+    }
+    char[] other = bytes.toCharArray();
+    other[(int) (draw % other.length)] ^= (char) (1 + draw / other.length % 255);
+    Packet whole = this;
+    return new Packet(from, to, receiver, message.with(Message.UNCHECKED, String.valueOf(other))) {
+      @Override
+      void seen() {
+        whole.seen();
+      }
+
+      @Override
+      public void lost(Trace.Loss why) {
+        whole.lost(why);
+      }
+
+      @Override
+      public void held() {
+        whole.held();
+      }
+    };
+  }
+
+  /** One that tells a trace what becomes of it. */
+  static final class Traced extends Packet {
+    private final Trace trace;
+    private final SimLoop loop;
+    private final long id;
+
+    Traced(Packet plain, Trace trace, SimLoop loop, long id) {
+      super(plain.from, plain.to, plain.receiver, plain.message);
+      this.trace = trace;
+      this.loop = loop;
+      this.id = id;
+      trace.sent(loop.now(), id, from, to, message);
+    }
+
+    @Override
+    void seen() {
+      trace.delivered(loop.now(), id);
+    }
+
+    @Override
+    public void lost(Trace.Loss why) {
+      trace.lost(loop.now(), id, why);
+    }
+
+    @Override
+    public void held() {
+      trace.held(loop.now(), id);
+    }
+  }
+}
