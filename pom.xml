@@ -32,6 +32,7 @@
     <module>framework/junit</module>
     <!-- It takes longest, so it begins early. -->
     <module>framework/service</module>
+    <module>framework/maelstrom</module>
     <module>targets/patterns/reference</module>
     <module>targets/patterns/register</module>
     <module>targets/patterns/grants</module>

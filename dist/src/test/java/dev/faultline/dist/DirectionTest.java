@@ -44,7 +44,8 @@ class DirectionTest {
               Map.entry("junit", List.of("harness")),
               Map.entry("service", List.of("harness")),
               Map.entry("blocking", List.of("node")),
-              Map.entry("cli", List.of("harness", "blocking", "service"))));
+              Map.entry("maelstrom", List.of("workloads")),
+              Map.entry("cli", List.of("harness", "blocking", "service", "maelstrom"))));
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

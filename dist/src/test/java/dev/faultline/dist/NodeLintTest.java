@@ -82,7 +82,7 @@ class NodeLintTest {
   @Test
   void everySimulatedTargetHasNodesThatAreLookedThrough() {
     for (Target target : Catalog.targets()) {
-      if (target.environments().contains("sim")) {
+      if (Catalog.targetsIn("sim").contains(target.id())) {
         assertThat(nodes(target.getClass().getPackageName())).as(target.id()).isNotEmpty();
       }
     }

@@ -24,7 +24,7 @@ class OptionValuesTest {
       List.of("", "x", "-1", "-1s", "1e300", "NaN", "99999999999999999999", "525600m");
 
   static Stream<String> targets() {
-    return Catalog.targets().stream().filter(t -> t.environments().contains("sim")).map(Target::id);
+    return Catalog.targetsIn("sim").stream();
   }
 
   @ParameterizedTest

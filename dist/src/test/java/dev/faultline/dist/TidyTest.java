@@ -56,6 +56,8 @@ class TidyTest {
           allow("targets/systems/", "blocking clients on threads of their own"),
           allow("/blocking/boot/Hooks", "is the clock of a simulated JVM"),
           allow("/blocking/kernel/Machine", "tries that clock out"),
+          allow("/maelstrom/process/", "keeps virtual time in step with real processes"),
+          allow("/cli/RunCommand", "explains a run of processes only if it was short"),
           allow("/cli/ExploreCommand", "says how many schedules a second it tried"),
           allow("/cli/HistoryCheck", "says how long a check took"),
           allow("/cli/CheckCommand", "shares the time of one file among its checks"),

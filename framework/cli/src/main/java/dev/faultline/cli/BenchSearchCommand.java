@@ -89,13 +89,7 @@ final class BenchSearchCommand implements Callable<Integer> {
 
   private List<String> defects() {
     List<String> defects = new ArrayList<>();
-    List<String> asked =
-        targets.isEmpty()
-            ? Catalog.targets().stream()
-                .filter(t -> t.environments().contains(SIM))
-                .map(Target::id)
-                .toList()
-            : targets;
+    List<String> asked = targets.isEmpty() ? Catalog.targetsIn(SIM) : targets;
     for (String name : asked) {
       if (name.contains(":")) {
         defects.add(name);

@@ -37,6 +37,7 @@ final class Commands implements CommandLine.IFactory {
           entry(BenchOracleCommand.class, BenchOracleCommand::new),
           entry(BenchDetectCommand.class, BenchDetectCommand::new),
           entry(BlockingCommand.class, BlockingCommand::new),
+          entry(NodeCommand.class, NodeCommand::new),
           entry(MaskingCommand.class, MaskingCommand::new),
           entry(MatrixCommand.class, MatrixCommand::new));
 
@@ -61,6 +62,7 @@ final class Commands implements CommandLine.IFactory {
     FIRST.put("masking", MaskingCommand.class);
     FIRST.put("convert", ConvertCommand.class);
     FIRST.put("blocking", BlockingCommand.class);
+    FIRST.put("node", NodeCommand.class);
     FIRST.put("doctor", DoctorCommand.class);
     FIRST.put("matrix", MatrixCommand.class);
     FIRST.put("carry-over", CarryOverCommand.class);

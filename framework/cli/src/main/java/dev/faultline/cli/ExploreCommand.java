@@ -93,6 +93,18 @@ final class ExploreCommand implements Callable<Integer> {
   private @Nullable Duration length;
 
   @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "Number of nodes. Default: the target's own.")
+  private int nodes;
+
+  @Option(
+      names = "--concurrency",
+      paramLabel = "N",
+      description = "Number of clients. Default: the workload's own.")
+  private int concurrency;
+
+  @Option(
       names = "--rate",
       paramLabel = "N",
       description =
@@ -140,6 +152,8 @@ final class ExploreCommand implements Callable<Integer> {
             .options(options)
             .time(length)
             .seed(seed)
+            .nodes(nodes)
+            .concurrency(concurrency)
             .rate(rate)
             .build();
     Shard part = Shard.parse("--shard", shard);
@@ -154,13 +168,14 @@ final class ExploreCommand implements Callable<Integer> {
         Interruption.polled(root.terminal(), "shrinking and saving what was found so far")) {
       long start = System.nanoTime();
       search(campaign, start, interruption);
-      int exit = report(trials, kinds, campaign.summary(), (System.nanoTime() - start) / 1e9);
+      int exit = report(trials, kinds, campaign, (System.nanoTime() - start) / 1e9);
       return interruption.requested() ? Interruption.EXIT : exit;
     }
   }
 
-  private int report(Trials trials, List<String> kinds, Summary summary, double seconds) {
-    Findings findings = new Findings(trials, summary);
+  private int report(Trials trials, List<String> kinds, Campaign campaign, double seconds) {
+    Summary summary = campaign.summary();
+    Findings findings = new Findings(trials, summary, campaign.firstFailures());
     ExploreText text = new ExploreText(root, trials.goals());
     if (root.terminal().errIsTerminal() && !root.quiet()) {
       root.terminal().err().println();
@@ -168,9 +183,9 @@ final class ExploreCommand implements Callable<Integer> {
     if (json) {
       root.terminal()
           .out()
-          .print(Json.pretty(data(text.json(summary, seconds, findings.small()), trials, kinds)));
+          .print(Json.pretty(data(text.json(summary, seconds, findings), trials, kinds)));
     } else {
-      root.terminal().out().print(text.text(summary, seconds, findings.small()));
+      root.terminal().out().print(text.text(summary, seconds, findings));
     }
     root.terminal().out().flush();
     return summary.findings().isEmpty() ? 0 : 1;
@@ -188,6 +203,10 @@ final class ExploreCommand implements Callable<Integer> {
     campaign.put("seed", seed);
     campaign.put("length", Durations.format(trials.base().time()));
     campaign.put("rate", rate);
+    if (nodes > 0 || concurrency > 0) {
+      campaign.put("nodes", (long) nodes);
+      campaign.put("concurrency", (long) concurrency);
+    }
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
     map.put("campaign", campaign);
     map.put("shard", Shard.parse("--shard", shard).toString());

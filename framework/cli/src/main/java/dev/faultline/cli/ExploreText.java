@@ -38,7 +38,7 @@ final class ExploreText {
             pulse.causes() == 1 ? "" : "s");
   }
 
-  String text(Summary summary, double seconds, List<Small> small) {
+  String text(Summary summary, double seconds, Findings findings) {
     StringBuilder out = new StringBuilder();
     out.append(line(summary.pulse(), seconds))
         .append("  campaign %016x%n".formatted(summary.hash()));
@@ -49,7 +49,7 @@ final class ExploreText {
               ? "never reached: %s%n".formatted(goal.summary())
               : "%,8d ×  %s%n".formatted(times, goal.summary()));
     }
-    for (Small s : small) {
+    for (Small s : findings.small()) {
       out.append(
           "%n%s: after %,d schedules, %,d times; schedule %,d shrunk in %,d runs to %s%n"
               .formatted(
@@ -62,14 +62,20 @@ final class ExploreText {
       String replay = ShellCommand.faultline("replay", s.replay());
       out.append(new Results(root, false).text(s.run(), replay));
     }
+    for (Findings.AsItWas kept : findings.asTheyWere()) {
+      out.append(
+          "%n%s: after %,d schedules, %,d times; not shrunk, since the run cannot be repeated%n"
+              .formatted(kept.found().cause(), kept.found().index() + 1, kept.found().times()));
+      out.append(new Results(root, false).text(kept.run()));
+    }
     return out.toString();
   }
 
-  Map<String, @Nullable Object> json(Summary summary, double seconds, List<Small> small) {
+  Map<String, @Nullable Object> json(Summary summary, double seconds, Findings findings) {
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
     map.put("seconds", seconds);
     List<Map<String, @Nullable Object>> shrunk = new ArrayList<>();
-    for (Small s : small) {
+    for (Small s : findings.small()) {
       Map<String, @Nullable Object> one = new LinkedHashMap<>();
       one.put("property", s.found().cause().property());
       one.put("clause", s.found().cause().clause());
@@ -82,6 +88,11 @@ final class ExploreText {
       shrunk.add(one);
     }
     map.put("shrunk", shrunk);
+    if (!findings.asTheyWere().isEmpty()) {
+      map.put(
+          "notShrunk",
+          findings.asTheyWere().stream().map(kept -> kept.run().dir().toString()).toList());
+    }
     map.putAll(summary.toJson());
     return map;
   }

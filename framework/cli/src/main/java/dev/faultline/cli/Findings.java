@@ -1,10 +1,13 @@
 package dev.faultline.cli;
 
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.Explainer;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.RunResult;
 import dev.faultline.harness.run.Trials;
+import dev.faultline.harness.run.Trials.Trial;
+import dev.faultline.harness.search.Cause;
 import dev.faultline.harness.search.Replay;
 import dev.faultline.harness.search.Shrinker;
 import dev.faultline.harness.search.Shrinker.Shrunk;
@@ -29,6 +32,10 @@ final class Findings {
 
   private final Trials trials;
   private final List<Small> small = new ArrayList<>();
+  private final List<AsItWas> asTheyWere = new ArrayList<>();
+
+  /** A finding among real processes that does not come again, with the run that had it. */
+  record AsItWas(Found found, RunResult run) {}
 
   /**
    * A finding made small, and the run directory that shows it.
@@ -43,18 +50,39 @@ final class Findings {
       RunResult run,
       Path replay) {}
 
-  Findings(Trials trials, Summary summary) {
+  /**
+   * @param failures of each cause a run that had it
+   */
+  Findings(Trials trials, Summary summary, Map<Cause, Trial> failures) {
     this.trials = trials;
-    summary.findings().forEach(this::shrink);
+    boolean processes = Experiment.isCosimulated(trials.base());
+    for (Found found : summary.findings()) {
+      Trial failure = processes ? failures.get(found.cause()) : null;
+      if (failure == null) {
+        shrink(found, found.first());
+      } else if (Cosimulation.isRepeatable(failure.history())
+          && trials.run(failure.spec()).hash() == failure.hash()) {
+        // Runs of processes take too long to shrink several.
+        shrink(found, found.first().subList(0, 1));
+      } else {
+        Path dir = RunDirectories.fresh(failure.spec().id());
+        RunSpec named = failure.spec().withId(String.valueOf(dir.getFileName()));
+        asTheyWere.add(new AsItWas(found, Experiment.store(named, failure.history(), dir)));
+      }
+    }
+  }
+
+  List<AsItWas> asTheyWere() {
+    return asTheyWere;
   }
 
   List<Small> small() {
     return small;
   }
 
-  private void shrink(Found found) {
+  private void shrink(Found found, List<FailedSchedule> sightings) {
     Map<List<String>, Small> shapes = new LinkedHashMap<>();
-    for (FailedSchedule sighting : found.first()) {
+    for (FailedSchedule sighting : sightings) {
       Shrunk shrunk = Shrinker.shrink(trials, sighting.again(trials));
       List<String> shape =
           shrunk.trial().spec().plan().faults().stream()

@@ -80,8 +80,8 @@ final class GateCommand implements Callable<Integer> {
   }
 
   private static List<String> simulated() {
-    return Catalog.targets().stream()
-        .filter(target -> target.environments().contains("sim"))
+    return Catalog.targetsIn("sim").stream()
+        .map(Catalog::target)
         .flatMap(GateCommand::parts)
         .toList();
   }

@@ -39,7 +39,10 @@ public final class Main {
     Root root = new Root(terminal);
     try {
       CheckCommand check = CheckFastPath.parse(root, args);
-      return check != null ? check.call() : commandLine(root, args).execute(args);
+      return check != null
+          ? check.call()
+          : MaelstromArguments.execute(
+              terminal, args, words -> commandLine(root, words).execute(words));
     } catch (Throwable bug) {
       return ErrorPrinter.tell(terminal, root.verbose(), bug);
     }

@@ -1,5 +1,6 @@
 package dev.faultline.cli;
 
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.IoErrors;
 import dev.faultline.harness.run.Experiment;
@@ -62,6 +63,11 @@ final class Replays {
     if (cause == null) {
       throw new EnvironmentException(
           path + ": this run is not invalid, so there is nothing to show");
+    }
+    if (!Cosimulation.isRepeatable(run.history())) {
+      throw new EnvironmentException(
+          "%s: its nodes ran in real time, so it cannot be repeated exactly; the same faults again: %s"
+              .formatted(path, Experiment.again(run.run(), path)));
     }
     RunSpec spec = run.run();
     if (!spec.environment().equals(SIM)) {

@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.ShellCommand;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.Progress;
@@ -258,12 +259,20 @@ final class RunCommand implements Callable<Integer> {
         LiveProgress progress = new LiveProgress(root.terminal(), root.colourErr())) {
       try {
         Progress shown = root.quiet() ? Progress.NONE : progress.listener();
+        long begin = System.nanoTime();
         RunResult result = carryOut(run, dir, shown, progress);
-        if (explain.isPositive() && Diagnosis.isPossible(result)) {
+        // With real processes, each repetition takes as long as the run did.
+        boolean slow =
+            Experiment.isCosimulated(run) && System.nanoTime() - begin > explain.toNanos() / 3;
+        if (explain.isPositive() && !slow && Diagnosis.isPossible(result)) {
           shown.phase("explain");
           if (Diagnosis.write(result, explain)) {
             Experiment.report(result);
           }
+        }
+        if (slow && Diagnosis.isPossible(result)) {
+          result =
+              result.noting(List.of("to make it small: " + ShellCommand.faultline("shrink", dir)));
         }
         progress.close();
         if (control != null) {

@@ -27,7 +27,7 @@ enum Section {
             t.kind(),
             String.join(", ", t.patterns()),
             broken > 0 ? Integer.toString(broken) : "–",
-            String.join(", ", TargetPage.workloads(t)),
+            String.join(", ", TargetPage.workloads(t)).replace(t.id() + ".", ""),
             String.join(" ", t.environments()));
       }
       return table.text();
@@ -57,7 +57,7 @@ enum Section {
     @Override
     String table(Terminal terminal) {
       Table table = new Table(terminal, "WORKLOAD", "NEEDS", "FUNCTIONS", "WHAT IT DOES");
-      for (Workload w : Catalog.workloads()) {
+      for (Workload w : generalWorkloads()) {
         List<String> functions =
             w.clientInterface().functions().stream().map(Workload.Function::name).toList();
         table.row(w.id(), w.clientInterface().id(), String.join(" ", functions), w.summary());
@@ -67,7 +67,7 @@ enum Section {
 
     @Override
     List<Map<String, @Nullable Object>> json() {
-      return Catalog.workloads().stream().map(Section::workload).toList();
+      return generalWorkloads().stream().map(Section::workload).toList();
     }
   },
   FAULTS {
@@ -151,6 +151,14 @@ enum Section {
 
   /** For machines. */
   abstract List<Map<String, @Nullable Object>> json();
+
+  /** A target's own workloads, whose ids begin with its id and a dot, are listed with it. */
+  private static List<Workload> generalWorkloads() {
+    List<String> targets = Catalog.targets().stream().map(target -> target.id() + ".").toList();
+    return Catalog.workloads().stream()
+        .filter(w -> targets.stream().noneMatch(w.id()::startsWith))
+        .toList();
+  }
 
   private static Map<String, @Nullable Object> workload(Workload w) {
     Map<String, @Nullable Object> map = pair("id", w.id(), w.summary());

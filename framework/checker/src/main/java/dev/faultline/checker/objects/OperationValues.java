@@ -119,7 +119,7 @@ public final class OperationValues {
    * The line from which on reads show what is lost for good: the last {@code final} phase, or any
    * line where there are no phases. A run that is not over has no such line.
    */
-  static long settled(History history) {
+  public static long settled(History history) {
     long phase = finalPhase(history);
     boolean running =
         phase < 0 && history.nodeEvents().stream().anyMatch(e -> e.name().equals("phase"));

@@ -1,0 +1,117 @@
+package dev.faultline.dist;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.dist.Faultline.Answer;
+import dev.faultline.harness.judge.Judgement;
+import dev.faultline.harness.run.Experiment;
+import dev.faultline.json.JsonView;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.RunSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of {@code docs/maelstrom.md}. */
+class MaelstromTest {
+  @TempDir Path dir;
+
+  private Answer run(String line) throws Exception {
+    return Faultline.run(dir, Map.of(), Duration.ofMinutes(2), line.split(" ", -1));
+  }
+
+  @Test
+  void theFirstProgramOfThePageIsValidAndItsChangeIsNot() throws Exception {
+    String page = Files.readString(Sources.root().resolve("docs/maelstrom.md"));
+    int begin = page.indexOf("#!/usr/bin/env python3");
+    String program = page.substring(begin, page.indexOf("```", begin));
+    Path echo = Files.writeString(dir.resolve("echo.py"), program);
+    assertThat(echo.toFile().setExecutable(true)).isTrue();
+    String command =
+        page.lines()
+            .filter(line -> line.contains("./echo.py"))
+            .findFirst()
+            .orElseThrow()
+            .replace("./faultline ", "");
+    Answer valid = run(command);
+    assertThat(valid.exit()).as(valid.toString()).isZero();
+    assertThat(valid.out()).contains("an operation between servers");
+
+    Files.writeString(echo, program.replace("body[\"echo\"]", "body[\"echo\"].upper()"));
+    Answer invalid = run(command + " --explain 0");
+    assertThat(invalid.exit()).as(invalid.toString()).isEqualTo(1);
+    assertThat(invalid.out()).contains("PLEASE ECHO");
+  }
+
+  @Test
+  void maelstromsOptionsKeepTheirMeaning() throws Exception {
+    Files.createSymbolicLink(
+        dir.resolve("programs"), Sources.root().resolve("examples/maelstrom/python"));
+    Answer answer =
+        run(
+            "run maelstrom test -w txn-rw-register --bin python3 --node-count=2 --concurrency 3n --time-limit 1.5 --rate 30 --latency 5"
+                + " --topology line --consistency-models read-committed,serializable --availability total --nemesis partition --log-net-send --log-stderr"
+                + " --seed 4 --out run --json -- programs/txn.py");
+    assertThat(answer.exit()).as(answer.toString()).isZero();
+    RunSpec spec = Experiment.load(dir.resolve("run"));
+    assertThat(List.of(spec.nodes(), spec.concurrency())).containsExactly(2, 6);
+    assertThat(spec.time()).isEqualTo(Duration.ofMillis(1_500));
+    assertThat(spec.plan().kinds()).containsExactly("partition");
+    assertThat(spec.checkers())
+        .extracting(CheckerSpec::property)
+        .startsWith("isolation", "isolation", "requests.success-rate");
+    assertThat(dir.resolve("run/nodes/n1/messages.log")).content().contains("\"dest\": \"lin-kv\"");
+    // A read and a cas, each there and back.
+    assertThat(
+            JsonView.parse("verdict", answer.out())
+                .get("remarks")
+                .list()
+                .getFirst()
+                .get("serversPerOperation")
+                .number())
+        .isGreaterThanOrEqualTo(4);
+  }
+
+  @Test
+  void aSearchKeepsTheFailureOfAProgramThatCannotBeRepeated() throws Exception {
+    Path ids = Sources.root().resolve("examples/maelstrom/python/ids.py");
+    Files.createSymbolicLink(dir.resolve("ids"), ids);
+    Answer answer =
+        run(
+            "explore maelstrom -w unique-ids --bin ./ids --node-count 2 --time-limit 1 --schedules 1 --faults none -o time=real --json -- broken");
+    assertThat(answer.exit()).as(answer.toString()).isEqualTo(1);
+    String kept = JsonView.parse("summary", answer.out()).get("notShrunk").strings().getFirst();
+    assertThat(
+            Experiment.check(dir.resolve(kept), Long.MAX_VALUE, Experiment.CHECK_TIME)
+                .judgement()
+                .status())
+        .isEqualTo(Judgement.Status.INVALID);
+  }
+
+  @Test
+  void raftServesLinKvAsAMaelstromProgram() throws Exception {
+    int seconds = 5;
+    Answer answer = raft(seconds);
+    // A busy machine may get too little done in a short run.
+    while (answer.exit() == 2 && seconds < 20) {
+      seconds *= 2;
+      answer = raft(seconds);
+    }
+    assertThat(answer.exit()).as(answer.toString()).isZero();
+    assertThat(dir.resolve("run" + seconds + "/nodes/n0/stderr.log"))
+        .content()
+        .contains("\"node\":\"n1\"", "\"event\":\"committed\"");
+  }
+
+  private Answer raft(int seconds) throws Exception {
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    return run(
+        "run maelstrom --bin %s --node-count 2 --rate 20 --time-limit %d --out run%d"
+                .formatted(java, seconds, seconds)
+            + " -- -XX:TieredStopAtLevel=1 dev.faultline.cli.Main node raft --maelstrom");
+  }
+}

@@ -1,0 +1,3 @@
+module example/maelstrom
+
+go 1.19

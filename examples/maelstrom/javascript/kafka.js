@@ -1,0 +1,36 @@
+#!/usr/bin/env node
+// kafka: each log is a list in lin-kv. Broken: does not repeat a cas that failed.
+"use strict";
+
+const { BROKEN, node } = require("./node");
+
+node.on("send", async ({ key, msg }) => {
+  for (;;) {
+    const log = await node.read("lin-kv", `log-${key}`, []);
+    if ((await node.cas("lin-kv", `log-${key}`, log, [...log, msg])) || BROKEN) {
+      return { offset: log.length };
+    }
+  }
+});
+node.on("poll", async ({ offsets }) => {
+  const logs = [];
+  for (const [key, offset] of Object.entries(offsets)) {
+    const log = await node.read("lin-kv", `log-${key}`, []);
+    logs.push([key, [...log.entries()].slice(offset)]);
+  }
+  return { msgs: Object.fromEntries(logs) };
+});
+node.on("commit_offsets", async ({ offsets }) => {
+  for (const [key, value] of Object.entries(offsets)) {
+    await node.call("lin-kv", { type: "write", key: `commit-${key}`, value });
+  }
+  return {};
+});
+node.on("list_committed_offsets", async ({ keys }) => {
+  const offsets = [];
+  for (const key of keys) {
+    offsets.push([key, await node.read("lin-kv", `commit-${key}`, 0)]);
+  }
+  return { offsets: Object.fromEntries(offsets) };
+});
+node.run();

@@ -1,0 +1,13 @@
+#!/usr/bin/env python3
+"""echo. Broken: cuts texts off after 14 characters."""
+
+from node import BROKEN, Body, Node
+
+
+def echo(request: Body) -> Body:
+    return {"echo": request["echo"][:14] if BROKEN else request["echo"]}
+
+
+node = Node()
+node.on("echo", echo)
+node.run()

@@ -1,0 +1,233 @@
+package dev.faultline.cli;
+
+import dev.faultline.harness.EnvironmentException;
+import dev.faultline.json.Json;
+import dev.faultline.maelstrom.MaelstromTarget;
+import dev.faultline.maelstrom.process.Program;
+import java.io.File;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/**
+ * Turns the options of {@code maelstrom test} into Faultline's own, so that people's scripts work
+ * with {@code faultline run maelstrom} and {@code faultline explore maelstrom}.
+ */
+final class MaelstromArguments {
+  /** What {@code --help} says before the options that every target has. */
+  private static final String HELP =
+      """
+      Usage: faultline %s maelstrom --bin FILE [OPTIONS] [-- ARGUMENTS]
+      Test a program that speaks Maelstrom's protocol; see docs/maelstrom.md.
+
+        --bin FILE              The executable that runs a node.
+        -w, --workload NAME     echo, unique-ids, broadcast, g-set, g-counter,
+                                pn-counter, lin-kv (default), kafka,
+                                txn-rw-register or txn-list-append.
+        --node-count N          Number of nodes. Default: 5.
+        --time-limit SECONDS    How long the clients of a run work.
+        --rate N                Requests a second.
+        --concurrency N|Kn      Number of clients, or K for each node. Default: 1n.
+        --nemesis KINDS         partition, kill, pause, loss, duplication, reorder,
+                                latency or clock, with commas between.
+        --nemesis-interval S    About how long a partition lasts at most.
+        --latency MILLIS        Mean time of a message between nodes. Default: 0.
+        --latency-dist NAME     constant (default), uniform or exponential.
+        --topology NAME         grid (default), line, tree2, tree3, tree4 or total.
+        --availability SHARE    Of the requests, which must succeed: 0 to 1, or total.
+        --consistency-models L  Isolation levels. Default: strict-serializable.
+        --key-count N, --max-txn-length N, --max-writes-per-key N
+        --log-net-send, --log-net-recv   Write nodes/NODE/messages.log.
+        --test-count N          Make up to N runs, until one is not valid.
+
+      The options of every target work too:
+      """;
+
+  /**
+   * Options of target or workload that have the same name there, by the workloads that have them.
+   */
+  private static final Map<String, List<String>> SAME =
+      Map.of(
+          "latency", MaelstromTarget.WORKLOADS,
+          "latency-dist", MaelstromTarget.WORKLOADS,
+          "nemesis-interval", MaelstromTarget.WORKLOADS,
+          "availability", MaelstromTarget.WORKLOADS,
+          "topology", List.of("broadcast"),
+          "key-count", List.of("lin-kv", "kafka", "txn-rw-register", "txn-list-append"),
+          "max-writes-per-key", List.of("kafka", "txn-rw-register", "txn-list-append"),
+          "max-txn-length", List.of("txn-rw-register", "txn-list-append"),
+          "consistency-models", List.of("txn-rw-register", "txn-list-append"));
+
+  private static final Map<String, String> SYNONYMS =
+      Map.of("-w", "--workload", "--node-count", "--nodes", "--nemesis", "--faults");
+
+  private static final Set<String> WITH_VALUE =
+      Set.of(
+          "--bin",
+          "--workload",
+          "--nodes",
+          "--faults",
+          "--time-limit",
+          "--concurrency",
+          "--test-count",
+          "--seed");
+
+  private static final Map<String, String> FAULTS =
+      Map.of(
+          "loss", "link.loss",
+          "duplication", "link.duplicate",
+          "duplicate", "link.duplicate",
+          "reorder", "link.reorder",
+          "latency", "link.latency",
+          "clocks", "clock");
+
+  /** A kill makes a program forget everything, so a search has it only on request. */
+  private static final String SEARCHED = "partition,link,pause";
+
+  private final boolean search;
+  private final List<String> passed = new ArrayList<>();
+  private final Map<String, String> given = new LinkedHashMap<>();
+  private final List<String> arguments = new ArrayList<>();
+
+  private MaelstromArguments(List<String> words, int command) {
+    search = words.get(command).equals("explore");
+    passed.addAll(words.subList(0, command + 2));
+    Deque<String> rest = new ArrayDeque<>(words.subList(command + 2, words.size()));
+    if ("test".equals(rest.peek())) {
+      rest.remove();
+    }
+    while (!rest.isEmpty()) {
+      String word = rest.remove();
+      String[] parts = word.startsWith("--") ? word.split("=", 2) : new String[] {word};
+      String name = SYNONYMS.getOrDefault(parts[0], parts[0]);
+      if (word.equals("--")) {
+        arguments.addAll(rest);
+        rest.clear();
+      } else if (WITH_VALUE.contains(name)
+          || (name.startsWith("--") && SAME.containsKey(name.substring(2)))) {
+        String value = parts.length == 2 ? parts[1] : rest.poll();
+        if (value == null) {
+          throw new EnvironmentException(
+              word + " needs a value; see: faultline run maelstrom --help");
+        }
+        given.merge(
+            name,
+            value,
+            (first, second) -> name.equals("--faults") ? first + "," + second : second);
+      } else if (word.equals("--log-net-send") || word.equals("--log-net-recv")) {
+        passed.addAll(List.of("-o", "log-messages=true"));
+      } else if (!word.equals("--log-stderr")) {
+        // Standard error is always kept.
+        passed.add(word);
+      }
+    }
+  }
+
+  /** Runs a command line: as it is, unless it is about the target {@code maelstrom}. */
+  static int execute(Terminal terminal, String[] args, ToIntFunction<String[]> command) {
+    List<String> words = List.of(args);
+    int at = words.indexOf(MaelstromTarget.ID) - 1;
+    if (at < 0 || !Set.of("run", "explore").contains(words.get(at))) {
+      return command.applyAsInt(args);
+    }
+    MaelstromArguments own = new MaelstromArguments(words, at);
+    if (own.passed.contains("--help") || own.passed.contains("-h")) {
+      terminal.out().println(HELP.formatted(words.get(at)));
+      return command.applyAsInt(new String[] {words.get(at), "--help"});
+    }
+    long runs = own.number("--test-count", 1, 1);
+    int code = 0;
+    for (long i = 0; i < runs && code == 0; i++) {
+      code = command.applyAsInt(own.translated(i).toArray(String[]::new));
+    }
+    return code;
+  }
+
+  private long number(String option, long usual, long least) {
+    String value = given.get(option);
+    if (value != null && (!value.matches("-?\\d{1,18}") || Long.parseLong(value) < least)) {
+      throw new EnvironmentException(
+          "%s %s: want a whole number%s".formatted(option, value, least > 0 ? " above 0" : ""));
+    }
+    return value == null ? usual : Long.parseLong(value);
+  }
+
+  /** The command line of one of the runs, from 0. */
+  private List<String> translated(long run) {
+    List<String> line = new ArrayList<>(passed);
+    String workload =
+        given
+            .getOrDefault("--workload", MaelstromTarget.WORKLOADS.getFirst())
+            .replaceFirst("^maelstrom\\.", "");
+    if (!MaelstromTarget.WORKLOADS.contains(workload)) {
+      throw new EnvironmentException(
+          "--workload %s: want one of %s"
+              .formatted(workload, String.join(", ", MaelstromTarget.WORKLOADS)));
+    }
+    long nodes = number("--nodes", MaelstromTarget.NODES, 1);
+    given.forEach((name, value) -> {
+      switch (name) {
+        case "--bin" -> line.addAll(List.of("-o", Program.BIN + "=" + Program.find(value)));
+        case "--time-limit" ->
+            line.addAll(
+                List.of(
+                    search ? "--length" : "--time",
+                    value.matches("[\\d.]+") ? value + "s" : value));
+        case "--concurrency" ->
+            line.addAll(
+                List.of(
+                    name,
+                    value.matches("\\d{1,6}n")
+                        ? Long.toString(nodes * Long.parseLong(value.replace("n", "")))
+                        : value));
+        case "--seed" ->
+            line.addAll(List.of(name, Long.toString(number(name, 0, Long.MIN_VALUE) + run)));
+        case "--workload", "--nodes" -> line.addAll(List.of(name, value));
+        case "--faults", "--test-count" -> {}
+        default -> {
+          // Maelstrom takes every option with every workload.
+          if (SAME.getOrDefault(name.substring(2), List.of()).contains(workload)) {
+            line.addAll(List.of("-o", name.substring(2) + "=" + value));
+          }
+        }
+      }
+    });
+    String faults = given.getOrDefault("--faults", search ? SEARCHED : null);
+    if (faults != null) {
+      line.addAll(List.of("--faults", kinds(faults, nodes)));
+    }
+    if (!arguments.isEmpty()) {
+      line.addAll(
+          List.of(
+              "-o",
+              Program.ARGS
+                  + "="
+                  + Json.write(arguments.stream().map(MaelstromArguments::fromAnywhere).toList())));
+    }
+    return line;
+  }
+
+  /** Maelstrom lets a single node be partitioned, to no effect. */
+  private static String kinds(String faults, long nodes) {
+    List<String> kinds =
+        Stream.of(faults.split(",", -1))
+            .map(kind -> FAULTS.getOrDefault(kind.strip(), kind.strip()))
+            .filter(kind -> nodes > 1 || !(kind.equals("partition") || kind.startsWith("link")))
+            .toList();
+    return kinds.isEmpty() ? "none" : String.join(",", kinds);
+  }
+
+  /**
+   * Nodes have working directories of their own, so a file such as a script needs its whole path.
+   */
+  private static String fromAnywhere(String argument) {
+    File file = new File(argument);
+    return argument.matches("[^-].*[./].*") && file.exists() ? file.getAbsolutePath() : argument;
+  }
+}

@@ -1,0 +1,61 @@
+package dev.faultline.maelstrom.checker;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.Json;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Every {@code ok} answer of {@code echo} equals its request ({@code changed}). Unless a node was
+ * killed or paused, every echo is ok ({@code unanswered}).
+ */
+public final class Echo {
+  public static final Property PROPERTY =
+      new Property("echo.same", "every echo comes back as it was sent");
+
+  private Echo() {}
+
+  static Checker checker() {
+    return new Rule(
+        PROPERTY,
+        (history, budget) -> check(history),
+        Mutations.answering("changed echoes", Echo::isEcho, op -> op.input() + "?"));
+  }
+
+  private static boolean isEcho(Operation op) {
+    return op.ok() && op.f().equals("echo");
+  }
+
+  private static Verdict check(History history) {
+    List<Operation> echoes = history.operations(Echo::isEcho);
+    for (Operation op : echoes) {
+      if (!Objects.equals(op.input(), op.output())) {
+        return Rule.broken(
+            "changed",
+            "%s was sent %s and answered %s."
+                .formatted(
+                    OperationValues.where(op), Json.write(op.input()), Json.write(op.output())),
+            OperationValues.step(op, "not what was sent"));
+      }
+    }
+    boolean excused =
+        history.faults().stream().anyMatch(fault -> Set.of("kill", "pause").contains(fault.kind()));
+    List<Operation> missing = history.operations(op -> !op.ok() && op.error() != null);
+    if (!excused && !missing.isEmpty()) {
+      Operation op = missing.getFirst();
+      return Rule.broken(
+          "unanswered",
+          "%s did not echo %s: %s."
+              .formatted(OperationValues.where(op), Json.write(op.input()), op.error()),
+          OperationValues.step(op, "no fault excuses it"));
+    }
+    return new Verdict.Valid(echoes.size());
+  }
+}

@@ -1,0 +1,103 @@
+package dev.faultline.maelstrom.checker;
+
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.Json;
+import dev.faultline.json.JsonView;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The logs of the workload {@code kafka}, as far as sends and polls have shown them. */
+public final class KafkaLogs {
+  public static final String SEND = "send";
+  public static final String POLL = "poll";
+  public static final String COMMIT = "commit_offsets";
+  public static final String LIST = "list_committed_offsets";
+
+  /** A message at an offset. */
+  public record Record(long offset, @Nullable Object message) {
+    public List<@Nullable Object> toJson() {
+      return Arrays.<@Nullable Object>asList(offset, message);
+    }
+  }
+
+  /** A record of a key, and an operation that says so. */
+  record Sighting(String key, Record record, Operation op) {
+    /** Such as {@code 7 at offset 2 of key 0}. */
+    String text() {
+      return "%s at offset %d of key %s"
+          .formatted(Json.write(record.message()), record.offset(), key);
+    }
+  }
+
+  private KafkaLogs() {}
+
+  /** The value {@code {key: offset}}, as a map that may be changed. */
+  public static Map<String, Long> offsets(@Nullable Object value) {
+    Map<String, Long> offsets = new TreeMap<>();
+    fields(value).forEach((key, offset) -> offsets.put(key, offset.integer()));
+    return offsets;
+  }
+
+  /** The value {@code {key: [[offset, message], …]}}. */
+  public static Map<String, List<Record>> records(@Nullable Object value) {
+    Map<String, List<Record>> records = new TreeMap<>();
+    fields(value)
+        .forEach(
+            (key, log) -> records.put(key, log.list().stream().map(KafkaLogs::record).toList()));
+    return records;
+  }
+
+  private static Record record(JsonView pair) {
+    List<JsonView> parts = OperationValues.row(pair, 2);
+    return new Record(parts.get(0).integer(), parts.get(1).value());
+  }
+
+  /** The fields of an object that are not null; of null there are none. */
+  private static Map<String, JsonView> fields(@Nullable Object value) {
+    JsonView object = value instanceof JsonView view ? view : JsonView.of("value", value);
+    Map<String, JsonView> fields = new TreeMap<>();
+    if (object.value() != null) {
+      object
+          .map()
+          .forEach((key, field) -> {
+            if (field != null) {
+              fields.put(key, object.get(key));
+            }
+          });
+    }
+    return fields;
+  }
+
+  /** What each acknowledged send and each poll says, in the order of their invocations. */
+  static List<Sighting> sightings(History history) {
+    List<Sighting> all = new ArrayList<>();
+    for (Operation op : history.operations(Operation::ok)) {
+      if (op.f().equals(SEND)) {
+        all.add(
+            new Sighting(
+                String.valueOf(op.key()),
+                new Record(OperationValues.output(op).integer(), op.input()),
+                op));
+      } else if (op.f().equals(POLL)) {
+        records(op.output())
+            .forEach((key, records) -> records.forEach(r -> all.add(new Sighting(key, r, op))));
+      }
+    }
+    return all;
+  }
+
+  /** By key and offset, the first sighting. */
+  static Map<String, NavigableMap<Long, Sighting>> logs(List<Sighting> sightings) {
+    Map<String, NavigableMap<Long, Sighting>> logs = new TreeMap<>();
+    sightings.forEach(s ->
+        logs.computeIfAbsent(s.key(), key -> new TreeMap<>()).putIfAbsent(s.record().offset(), s));
+    return logs;
+  }
+}

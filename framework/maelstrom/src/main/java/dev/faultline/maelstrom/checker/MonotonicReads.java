@@ -1,0 +1,87 @@
+package dev.faultline.maelstrom.checker;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.Json;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Of a set or a counter that only grows, no node shows less than it has shown before ({@code
+ * went-back}). Each {@code read} is compared with the last one that its node had answered when it
+ * was invoked.
+ */
+public final class MonotonicReads {
+  public static final Property PROPERTY =
+      new Property("reads.monotonic", "no node shows less than it has shown before");
+
+  private MonotonicReads() {}
+
+  static Checker checker() {
+    return new Rule(
+        PROPERTY,
+        (history, budget) -> check(history),
+        Mutations.answering(
+            "reads that show the initial state",
+            op -> isRead(op) && !Objects.equals(op.output(), initial(op)),
+            MonotonicReads::initial));
+  }
+
+  private static boolean isRead(Operation op) {
+    return op.ok() && op.f().equals("read");
+  }
+
+  private static Object initial(Operation read) {
+    return read.output() instanceof List<?> ? List.of() : (Object) 0L;
+  }
+
+  private static Verdict check(History history) {
+    Map<String, TreeMap<Long, Operation>> byNode = new TreeMap<>();
+    long examined = 0;
+    for (Operation read : history.operations(MonotonicReads::isRead)) {
+      TreeMap<Long, Operation> byReturn =
+          byNode.computeIfAbsent(OperationValues.where(read), node -> new TreeMap<>());
+      Map.Entry<Long, Operation> before = byReturn.lowerEntry(read.invoked());
+      byReturn.put(read.returned(), read);
+      if (before == null) {
+        continue;
+      }
+      examined++;
+      String loss = loss(before.getValue(), read);
+      if (loss != null) {
+        return Rule.broken(
+            "went-back",
+            "%s showed %s.".formatted(OperationValues.where(read), loss),
+            OperationValues.step(before.getValue(), null),
+            OperationValues.step(read, "less than before"));
+      }
+    }
+    return new Verdict.Valid(examined);
+  }
+
+  /** What the later read lacks, in words; null if nothing. */
+  private static @Nullable String loss(Operation earlier, Operation later) {
+    if (earlier.output() instanceof List<?> had && later.output() instanceof List<?> has) {
+      Set<?> present = new HashSet<>(has);
+      for (Object element : had) {
+        if (!present.contains(element)) {
+          return "the element %s, and later lacked it".formatted(Json.write(element));
+        }
+      }
+      return null;
+    }
+    long had = OperationValues.output(earlier).integer();
+    long has = OperationValues.output(later).integer();
+    return has < had ? "the count %d, and later %d".formatted(had, has) : null;
+  }
+}

@@ -1,0 +1,57 @@
+package dev.faultline.maelstrom.checker;
+
+import dev.faultline.checker.Checker;
+import dev.faultline.checker.Property;
+import dev.faultline.checker.Verdict;
+import dev.faultline.checker.objects.OperationValues;
+import dev.faultline.checker.objects.Rule;
+import dev.faultline.history.History;
+import dev.faultline.history.Operation;
+import dev.faultline.json.JsonView;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * At least the share {@code least} of all operations is ok within {@code timeoutNanos}, whatever
+ * the faults are ({@code too-few}).
+ */
+public final class SuccessRate {
+  public static final Property PROPERTY =
+      new Property("requests.success-rate", "the share of requests that was asked for succeeds");
+
+  private static final long TIMEOUT = 5_000_000_000L;
+
+  private SuccessRate() {}
+
+  static Checker checker(JsonView params) {
+    params.only(Set.of("least", "timeoutNanos"));
+    JsonView given = params.find("least");
+    double least = given == null ? 1 : given.number();
+    long timeout = Rule.parameter(params, "timeoutNanos", TIMEOUT);
+    return new Rule(PROPERTY, (history, budget) -> check(history, least, timeout));
+  }
+
+  private static Verdict check(History history, double least, long timeout) {
+    int all = history.operations().size();
+    List<Operation> unserved =
+        history.operations(op -> !op.ok() || op.returnTime() - op.invokeTime() > timeout);
+    int served = all - unserved.size();
+    if (unserved.isEmpty() || (double) served / all >= least) {
+      return new Verdict.Valid(all);
+    }
+    Operation first = unserved.getFirst();
+    return Rule.broken(
+        "too-few",
+        String.format(
+            Locale.ROOT,
+            "%,d of %,d requests succeeded in time, and at least %.4g %% have to.",
+            served,
+            all,
+            100 * least),
+        OperationValues.step(
+            first,
+            "the first that did not: "
+                + (first.ok() ? "it came after the timeout" : first.error())));
+  }
+}

@@ -1,0 +1,203 @@
+package dev.faultline.maelstrom.node;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.Deployment;
+import dev.faultline.harness.IoErrors;
+import dev.faultline.harness.WholeFile;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.nodes.KitNodes;
+import dev.faultline.harness.plan.Planner.ResolvedRun;
+import dev.faultline.json.Json;
+import dev.faultline.json.JsonException;
+import dev.faultline.maelstrom.process.Envelope;
+import dev.faultline.node.Config;
+import dev.faultline.node.Message;
+import dev.faultline.node.process.EmbeddedNodes;
+import dev.faultline.workloads.WorkloadSupport;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One process of a pattern target under Maelstrom. The target's nodes are dealt out to the
+ * processes in turn, so that any number of processes will do. Their messages travel inside messages
+ * of the type {@code kit}, and their events go to standard error, a line of JSON each.
+ */
+public final class MaelstromNode implements EmbeddedNodes.Outside, Requests.Wire {
+  private static final String KIT = "kit";
+
+  /** Between the name of a client and that of the process which has its request. */
+  private static final char AT = '@';
+
+  private final NodeChoice choice;
+  private final Path data;
+  private final PrintStream out;
+  private final PrintStream err;
+  private final EmbeddedNodes nodes = new EmbeddedNodes(this);
+
+  /** By node of the target, the process that runs it. */
+  private final Map<String, String> hosts = new LinkedHashMap<>();
+
+  private String self = "";
+
+  /** The node of the target that takes the requests which this process gets. */
+  private String front = "";
+
+  private @Nullable Requests requests;
+
+  /**
+   * @param data where the disks of the nodes are kept
+   */
+  public MaelstromNode(NodeChoice choice, Path data, PrintStream out, PrintStream err) {
+    this.choice = choice;
+    this.data = data;
+    this.out = out;
+    this.err = err;
+  }
+
+  /** Serves until the input ends. What a node throws ends it too. */
+  public void run(BufferedReader in) {
+    Thread loop = Thread.currentThread();
+    Thread.ofPlatform()
+        .daemon()
+        .name("stdin")
+        .start(() -> {
+          try {
+            in.lines().forEach(line -> nodes.post(() -> take(line)));
+          } finally {
+            nodes.post(loop::interrupt);
+          }
+        });
+    try {
+      nodes.run();
+    } catch (InterruptedException theInputHasEnded) {
+      out.flush();
+    }
+  }
+
+  private void take(String line) {
+    Envelope envelope;
+    Message message;
+    try {
+      envelope = Envelope.parse(line);
+      message = envelope.message(envelope.src());
+      if (message.type().equals("init")) {
+        init(message.text("node_id"), message.view().get("node_ids").strings());
+        write(envelope.src(), message.reply("init_ok"));
+        return;
+      }
+    } catch (JsonException e) {
+      err.println("not a message (%s): %s".formatted(e.getMessage(), line));
+      return;
+    }
+    if (requests == null) {
+      write(envelope.src(), message.error(Message.UNAVAILABLE, "init has not come yet"));
+    } else if (message.type().equals(KIT)) {
+      arrive(
+          message.text("from"),
+          message.text("to"),
+          new Message(message.view().get("message").map()));
+    } else {
+      requests.request(envelope.src(), message);
+    }
+  }
+
+  private void init(String id, List<String> processes) {
+    if (requests != null) {
+      return;
+    }
+    if (!processes.contains(id) || !id.matches("\\w[\\w-]*")) {
+      throw new JsonException("node_id has to be a plain name that is among node_ids");
+    }
+    self = id;
+    ResolvedRun run = choice.resolve(processes.size());
+    List<Deployment.NodeSpec> specs = run.deployment().nodes();
+    for (int i = 0; i < specs.size(); i++) {
+      hosts.put(specs.get(i).id(), processes.get(i % processes.size()));
+    }
+    List<String> fronts =
+        run.workload().clients(run.plan()).stream()
+            .map(Workload.ClientSpec::node)
+            .distinct()
+            .toList();
+    front =
+        fronts.stream()
+            .filter(node -> id.equals(hosts.get(node)))
+            .findFirst()
+            .orElse(fronts.get(processes.indexOf(id) % fronts.size()));
+    Client client = run.target().client(run.workload().clientInterface().id(), run.plan().setup());
+    requests = new Requests(choice.workload(), (Client.Codec) client, front, this);
+    int incarnation = nextIncarnation();
+    for (Deployment.NodeSpec spec : specs) {
+      if (id.equals(hosts.get(spec.id())) && spec.launch() instanceof Deployment.Kit kit) {
+        Config config = new Config(spec.role(), run.plan().members(), kit.options());
+        // Maelstrom has no seed, and its runs should differ.
+        nodes.start(
+            spec.id(),
+            KitNodes.instance(kit),
+            config,
+            data.resolve(id).resolve(spec.id()),
+            incarnation,
+            ProcessHandle.current().pid());
+      }
+    }
+  }
+
+  private int nextIncarnation() {
+    Path file = data.resolve(self + ".incarnation");
+    try {
+      Files.createDirectories(data);
+      int next = Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) + 1 : 1;
+      WholeFile.write(file, next + "\n");
+      return next;
+    } catch (IOException e) {
+      throw IoErrors.about(file, "cannot be used; see --data", e);
+    }
+  }
+
+  @Override
+  public void send(String from, String to, Message message) {
+    String host = hosts.getOrDefault(to, to.substring(to.indexOf(AT) + 1));
+    if (host.equals(self)) {
+      nodes.post(() -> arrive(from, to, message));
+    } else if (hosts.containsKey(to) || to.indexOf(AT) >= 0) {
+      write(host, Message.of(KIT, "from", from, "to", to, "message", message.body()));
+    }
+  }
+
+  private void arrive(String from, String to, Message message) {
+    if (requests != null && to.indexOf(AT) >= 0) {
+      requests.answer(to.substring(0, to.indexOf(AT)), message);
+    } else {
+      nodes.deliver(from, to, message);
+    }
+  }
+
+  @Override
+  public void toNode(String client, Message message) {
+    send(client + AT + self, front, message);
+  }
+
+  @Override
+  public void toClient(String client, Message message) {
+    write(client, message);
+  }
+
+  @Override
+  public void event(String node, String name, Map<String, @Nullable Object> facts) {
+    err.println(Json.write(WorkloadSupport.fields("node", node, "event", name, "facts", facts)));
+    err.flush();
+  }
+
+  private void write(String to, Message message) {
+    out.print(
+        Json.write(WorkloadSupport.fields("src", self, "dest", to, "body", message.body())) + "\n");
+    out.flush();
+  }
+}

@@ -1,0 +1,135 @@
+package dev.faultline.maelstrom.node;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.Client.Invocation;
+import dev.faultline.harness.Client.Result;
+import dev.faultline.json.JsonException;
+import dev.faultline.maelstrom.node.Translation.Steps;
+import dev.faultline.maelstrom.workload.ErrorCodes;
+import dev.faultline.node.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the requests of Maelstrom's clients as a client of one node of the target. A request
+ * that the workload does not have goes to the node as it is, and so does its answer.
+ */
+final class Requests {
+  /** A request takes at most so many calls; they are numbered within its {@code msg_id}. */
+  private static final int CALLS = 1_000;
+
+  /** Where the messages of a client go. */
+  interface Wire {
+    void toNode(String client, Message message);
+
+    void toClient(String client, Message message);
+  }
+
+  /** A request whose last call waits for its answer. */
+  private record Open(Message request, Steps steps, List<@Nullable Object> outputs) {
+    long id() {
+      return request.integer("msg_id") * CALLS + outputs.size();
+    }
+  }
+
+  private final String workload;
+  private final Client.Codec codec;
+  private final String node;
+  private final Wire wire;
+
+  /** By client: each has one request at a time, and gives it up when it makes the next. */
+  private final Map<String, Open> open = new TreeMap<>();
+
+  Requests(String workload, Client.Codec codec, String node, Wire wire) {
+    this.workload = workload;
+    this.codec = codec;
+    this.node = node;
+    this.wire = wire;
+  }
+
+  void request(String client, Message request) {
+    try {
+      Steps steps = Translation.of(workload, request);
+      if (steps == null) {
+        open.remove(client);
+        wire.toNode(client, request);
+      } else if (steps.calls().size() > CALLS) {
+        wire.toClient(
+            client, request.error(ErrorCodes.MALFORMED_REQUEST, "more than " + CALLS + " keys"));
+      } else {
+        next(client, new Open(request, steps, new ArrayList<>()));
+      }
+    } catch (JsonException e) {
+      wire.toClient(
+          client, request.error(ErrorCodes.MALFORMED_REQUEST, String.valueOf(e.getMessage())));
+    }
+  }
+
+  private void next(String client, Open request) {
+    if (request.outputs.size() == request.steps.calls().size()) {
+      wire.toClient(client, request.steps.answer().apply(request.outputs));
+      return;
+    }
+    long id = request.id();
+    Message call;
+    try {
+      call = codec.request(invocation(client, request));
+    } catch (IllegalArgumentException noSuchFunction) {
+      wire.toClient(
+          client,
+          request.request.error(
+              ErrorCodes.NOT_SUPPORTED, String.valueOf(noSuchFunction.getMessage())));
+      return;
+    }
+    open.put(client, request);
+    wire.toNode(client, call.with("msg_id", id));
+  }
+
+  private Invocation invocation(String client, Open request) {
+    Translation.Call call = request.steps.calls().get(request.outputs.size());
+    return new Invocation(client, node, call.f(), call.key(), call.value());
+  }
+
+  /** Takes what a node has sent to a client. */
+  void answer(String client, Message answer) {
+    Open request = open.get(client);
+    if (request == null) {
+      wire.toClient(client, answer);
+      return;
+    }
+    if (request.outputs.size() == request.steps.calls().size()
+        || !Objects.equals(answer.field("in_reply_to"), request.id())) {
+      return;
+    }
+    Invocation op = invocation(client, request);
+    switch (codec.reply(op, answer)) {
+      case Result.Ok ok -> {
+        request.outputs.add(ok.value());
+        next(client, request);
+      }
+      case Result.Fail fail -> {
+        // Earlier calls of the request have taken effect.
+        boolean definite =
+            request.outputs.isEmpty()
+                && codec.definite(op.f()).stream().anyMatch(fail.reason()::startsWith);
+        wire.toClient(
+            client,
+            request.request.error(
+                definite ? definiteCode(op, answer) : Message.INDEFINITE, fail.reason()));
+      }
+      case Result.Info info ->
+          wire.toClient(client, request.request.error(Message.INDEFINITE, info.reason()));
+    }
+  }
+
+  private static int definiteCode(Invocation op, Message answer) {
+    if (Objects.equals(answer.field("code"), (long) ErrorCodes.PRECONDITION_FAILED)) {
+      return ErrorCodes.PRECONDITION_FAILED;
+    }
+    return op.f().equals("txn") ? ErrorCodes.TXN_CONFLICT : Message.UNAVAILABLE;
+  }
+}

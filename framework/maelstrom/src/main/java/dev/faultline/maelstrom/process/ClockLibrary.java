@@ -1,0 +1,136 @@
+package dev.faultline.maelstrom.process;
+
+import dev.faultline.harness.Cluster;
+import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.nodes.Shim;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the wall clocks of processes wrong, by the library that images of real systems preload. It
+ * is compiled for the run, since it has to fit the C library of this machine.
+ */
+public final class ClockLibrary {
+  private static final List<String> SOURCES = List.of("shim.c", "waits.c", "control.h", "wall.h");
+  private static final String COMPILER = "cc";
+  private static final long COMPILE_SECONDS = 60;
+
+  /** The processes end with the harness, so nothing has to take a fault back without it. */
+  private static final Duration LEASE = Duration.ofDays(30);
+
+  /** The headers of an executable, with the names of its loader and of Go's note, are this near. */
+  private static final int HEAD = 8_192;
+
+  private final Path directory;
+  private final Path library;
+  private final Map<String, Shim> controls = new TreeMap<>();
+
+  /** Why the clock of a program cannot be made wrong; null if nothing speaks against it. */
+  public static @Nullable String refusal(Path executable) {
+    if (!Files.isDirectory(Path.of("/proc/self"))) {
+      return "clocks of programs are made wrong on Linux only";
+    }
+    if (!Files.isExecutable(Program.find(COMPILER))) {
+      return "the library that makes clocks wrong has to be compiled; install a C compiler (cc)";
+    }
+    return bypassesLibc(executable)
+        ? "a Go or statically linked program reads the time without the C library, so no preloaded library can change it; choose other faults"
+        : null;
+  }
+
+  private static boolean bypassesLibc(Path executable) {
+    try (InputStream in = Files.newInputStream(executable)) {
+      String head = new String(in.readNBytes(HEAD), StandardCharsets.ISO_8859_1);
+      return head.startsWith("\177ELF")
+          && (head.contains("\4\0\0\0Go\0\0") || !head.contains("/ld-"));
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  /** Compiles the library into a new directory. */
+  ClockLibrary(Path directory) throws IOException, InterruptedException {
+    this.directory = Files.createDirectory(directory);
+    this.library = directory.resolve("shim.so");
+    for (String name : SOURCES) {
+      try (InputStream source =
+          Objects.requireNonNull(ClockLibrary.class.getResourceAsStream(name), name)) {
+        Files.copy(source, directory.resolve(name));
+      }
+    }
+    Path log = directory.resolve("cc.log");
+    Process compiler =
+        new ProcessBuilder(
+                COMPILER,
+                "-std=gnu11",
+                "-O1",
+                "-fPIC",
+                "-fvisibility=hidden",
+                "-shared",
+                "-o",
+                library.toString(),
+                "shim.c",
+                "waits.c",
+                "-ldl")
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      if (!compiler.waitFor(COMPILE_SECONDS, TimeUnit.SECONDS) || compiler.exitValue() != 0) {
+        throw new EnvironmentException(
+            "cc cannot compile the library that makes clocks wrong: %s; install the C library's headers, or choose other faults"
+                .formatted(Files.readString(log).strip()));
+      }
+    } finally {
+      compiler.destroyForcibly();
+    }
+  }
+
+  /** The variables that give the processes of a node its clock. */
+  Map<String, String> environment(String node) {
+    Shim unused = control(node);
+    return Map.of(
+        "LD_PRELOAD", library.toString(), "FAULTLINE_SHIM", directory.resolve(node).toString());
+  }
+
+  private Shim control(String node) {
+    return controls.computeIfAbsent(node, id -> new Shim(directory.resolve(id), LEASE));
+  }
+
+  /**
+   * Sets the clock of a node.
+   *
+   * @throws EnvironmentException if one of its processes would not notice
+   */
+  void set(String node, List<ProcessHandle> processes, Cluster.ClockState state) {
+    for (ProcessHandle process : processes) {
+      Path proc = Path.of("/proc", Long.toString(process.pid()));
+      if (bypassesLibc(proc.resolve("exe")) || !mapsControl(proc, node)) {
+        throw new EnvironmentException(
+            "%s: its process %s does not read the time through the preloaded library"
+                .formatted(node, process.info().command().orElse("")));
+      }
+    }
+    control(node).set(state);
+  }
+
+  private boolean mapsControl(Path proc, String node) {
+    try {
+      return Files.readString(proc.resolve("maps"), StandardCharsets.ISO_8859_1)
+          .contains("/" + directory.getFileName() + "/" + node + "\n");
+    } catch (IOException ended) {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package dev.faultline.maelstrom.process;
+
+import dev.faultline.maelstrom.workload.Figures;
+import dev.faultline.node.Env;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What nodes did that the protocol does not allow. Each is told with its line; the run goes on. */
+final class Mishaps {
+  /** So many of a kind become events of a node; the others are only counted. */
+  private static final int EVENTS = 3;
+
+  /** So many nodes and kinds are named in a report. */
+  private static final int REMARKS = 6;
+
+  private static final int QUOTED = 200;
+
+  /** A kind of mishap, with the name of its event and the label of its remark. */
+  enum Kind {
+    MALFORMED("malformed", "stdout"),
+    UNKNOWN_DESTINATION("unknown-destination", "stdout"),
+    UNKNOWN_SOURCE("unknown-source", "stdout"),
+    UNREAD("unread", "stdin"),
+    SILENT("silent", "init"),
+    CRASHED("crashed", "crash");
+
+    private final String event;
+    private final String label;
+
+    Kind(String event, String label) {
+      this.event = event;
+      this.label = label;
+    }
+  }
+
+  private record Place(String node, Kind kind) {}
+
+  private final Map<Place, String> first = new LinkedHashMap<>();
+  private final Map<Place, Long> counts = new LinkedHashMap<>();
+
+  /** The beginning of a line, short enough for a sentence. */
+  static String quote(String line) {
+    return line.length() <= QUOTED ? line : line.substring(0, QUOTED) + "…";
+  }
+
+  void add(Env env, Kind kind, String why) {
+    Place place = new Place(env.self(), kind);
+    first.putIfAbsent(place, why);
+    if (counts.merge(place, 1L, Long::sum) <= EVENTS) {
+      env.event(kind.event, "why", why);
+    }
+  }
+
+  /** The first of a node; null if it had none. */
+  @Nullable String firstOf(String node) {
+    return first.entrySet().stream()
+        .filter(e -> e.getKey().node.equals(node))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** For each kind and the nodes that had it, the first. */
+  List<Map<String, @Nullable Object>> remarks() {
+    List<Map<String, @Nullable Object>> remarks = new ArrayList<>();
+    for (Kind kind : Kind.values()) {
+      List<Place> places = first.keySet().stream().filter(place -> place.kind == kind).toList();
+      if (places.isEmpty()) {
+        continue;
+      }
+      long times = places.stream().mapToLong(place -> counts.getOrDefault(place, 0L)).sum();
+      String nodes =
+          places.stream().limit(REMARKS).map(Place::node).collect(Collectors.joining(", "))
+              + (places.size() > REMARKS ? ", …" : "");
+      String text = places.getFirst().node + ": " + first.get(places.getFirst());
+      remarks.add(
+          Figures.remark(
+              kind.label,
+              times == 1 ? text : "%s (the first of %d, at %s)".formatted(text, times, nodes),
+              kind.event,
+              times));
+    }
+    return remarks;
+  }
+}

@@ -1,0 +1,99 @@
+package dev.faultline.maelstrom.process;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The files of a node over all its incarnations: its working directory, and its logs. */
+final class NodeFiles implements AutoCloseable {
+  private static final int TAIL_BYTES = 4_096;
+
+  private final Path data;
+  private final Path stderr;
+  private final @Nullable BufferedWriter messages;
+
+  /**
+   * @param logMessages whether each line that it reads or writes goes to {@code messages.log}
+   */
+  NodeFiles(Path data, Path logs, boolean logMessages) throws IOException {
+    this.data = Files.createDirectories(data);
+    this.stderr = Files.createFile(Files.createDirectories(logs).resolve("stderr.log"));
+    this.messages =
+        logMessages
+            ? Files.newBufferedWriter(logs.resolve("messages.log"), StandardOpenOption.CREATE_NEW)
+            : null;
+  }
+
+  Path data() {
+    return data;
+  }
+
+  Path stderr() {
+    return stderr;
+  }
+
+  void log(String direction, String line) {
+    try {
+      if (messages != null) {
+        messages.append(direction).append(' ').append(line).append('\n');
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** How many bytes it has written to standard error. */
+  long stderrSize() {
+    return stderr.toFile().length();
+  }
+
+  /** The last lines of standard error that are not blank, after so many bytes. */
+  List<String> stderrTail(long after, int most) {
+    try (RandomAccessFile file = new RandomAccessFile(stderr.toFile(), "r")) {
+      long from = Math.max(after, file.length() - TAIL_BYTES);
+      byte[] bytes = new byte[(int) Math.clamp(file.length() - from, 0, TAIL_BYTES)];
+      file.seek(from);
+      file.readFully(bytes);
+      List<String> lines =
+          new String(bytes, StandardCharsets.UTF_8)
+              .lines()
+              .map(String::strip)
+              .filter(line -> !line.isEmpty())
+              .map(Mishaps::quote)
+              .toList();
+      return lines.subList(Math.max(0, lines.size() - most), lines.size());
+    } catch (IOException unreadable) {
+      return List.of();
+    }
+  }
+
+  /**
+   * The line that most likely says why a process ended. Python's comes last; Go, Node.js, Rust and
+   * Java print a stack after theirs.
+   *
+   * @param after the size of standard error when the process began
+   */
+  String lastWords(long after) {
+    List<String> lines = stderrTail(after, Integer.MAX_VALUE);
+    return lines.reversed().stream()
+        .filter(line ->
+            line.matches(
+                "(panic|fatal error): .*|[\\w.$]*(Error|Exception)\\b.*|.* panicked at .*"))
+        .findFirst()
+        .orElse(lines.isEmpty() ? "" : lines.getLast());
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (messages != null) {
+      messages.close();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.faultline.maelstrom.process;
+
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.ShellCommand;
+import dev.faultline.harness.Target.Option;
+import dev.faultline.json.JsonException;
+import dev.faultline.json.JsonView;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The executable of a node, and its arguments. */
+public record Program(Path file, List<String> arguments) {
+  public static final String BIN = "bin";
+  public static final String ARGS = "args";
+
+  public static final List<Option> OPTIONS =
+      List.of(
+          new Option(BIN, "", List.of(), "the executable that runs a node"),
+          new Option(ARGS, "[]", List.of(), "its arguments, as a JSON list of texts"));
+
+  /**
+   * The program that the options name.
+   *
+   * @throws IllegalArgumentException if there is none, or it cannot be run
+   */
+  public static Program of(Setup setup) {
+    String bin = setup.option(BIN);
+    if (bin.isEmpty()) {
+      throw new IllegalArgumentException(
+          "name the program that runs a node: --bin PATH; see docs/maelstrom.md");
+    }
+    Path file = find(bin);
+    if (!Files.isRegularFile(file)) {
+      throw new IllegalArgumentException(
+          "--bin %s: %s; name the executable, or build it first"
+              .formatted(bin, Files.exists(file) ? "this is no file" : "no such file"));
+    }
+    if (!Files.isExecutable(file)) {
+      throw new IllegalArgumentException(
+          "--bin %s is not executable; run: %s"
+              .formatted(bin, ShellCommand.of("chmod", "+x", bin)));
+    }
+    try {
+      return new Program(file, JsonView.parse(ARGS, setup.option(ARGS)).strings());
+    } catch (JsonException e) {
+      throw new IllegalArgumentException(
+          "-o %s=%s: want a JSON list of texts, such as [\"--fast\"]"
+              .formatted(ARGS, setup.option(ARGS)),
+          e);
+    }
+  }
+
+  /** A file as it is named; a bare name that is no file here is looked for on the {@code PATH}. */
+  public static Path find(String name) {
+    Path here = Path.of(name).toAbsolutePath().normalize();
+    if (name.contains("/") || Files.isRegularFile(here)) {
+      return here;
+    }
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        .map(directory -> Path.of(directory, name).toAbsolutePath())
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        .findFirst()
+        .orElse(here);
+  }
+
+  List<String> command() {
+    return Stream.concat(Stream.of(file.toString()), arguments.stream()).toList();
+  }
+}

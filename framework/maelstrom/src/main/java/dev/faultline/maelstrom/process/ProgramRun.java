@@ -1,0 +1,279 @@
+package dev.faultline.maelstrom.process;
+
+import dev.faultline.harness.Cluster;
+import dev.faultline.harness.Cosimulation;
+import dev.faultline.harness.Target.Option;
+import dev.faultline.harness.Trace;
+import dev.faultline.harness.Workload;
+import dev.faultline.history.History;
+import dev.faultline.maelstrom.workload.Figures;
+import dev.faultline.maelstrom.workload.Latency;
+import dev.faultline.maelstrom.workload.MaelstromWorkload;
+import dev.faultline.node.Env;
+import dev.faultline.node.KeyedRandom;
+import dev.faultline.node.Message;
+import dev.faultline.node.Node;
+import dev.faultline.spec.Fault;
+import dev.faultline.spec.FaultPlan;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The processes of a program in one simulated run, and the services that they may call. */
+public final class ProgramRun implements Cosimulation {
+
+  private static final String TIME = "time";
+  private static final String LOG = "log-messages";
+
+  public static final List<Option> OPTIONS =
+      List.of(
+          new Option(
+              TIME,
+              "auto",
+              List.of("auto", "real"),
+              "auto: simulated as far as the program allows"),
+          new Option(LOG, "false", List.of("false", "true"), "write nodes/NODE/messages.log"));
+
+  /** A process that writes more lines than this for one message is not waited for. */
+  static final int MOST_AT_ONCE = 10_000;
+
+  private final Workload.Plan plan;
+  private final MaelstromWorkload workload;
+  private final Latency latency;
+  private final Set<String> clients = new TreeSet<>(Set.of(ProgramNode.GREETER));
+  private final Map<String, ProgramNode> nodes = new LinkedHashMap<>();
+  private final Map<String, List<Message>> greetings = new LinkedHashMap<>();
+  private final Map<String, RandomGenerator> links = new TreeMap<>();
+  private final Services services;
+  private final Pacer pacer;
+  private final Mishaps mishaps = new Mishaps();
+  private final Workspace workspace;
+  private boolean begun;
+  private long ids;
+  private long withClients;
+  private long withoutClients;
+
+  /**
+   * @param logs where the nodes' logs go; null if they are not kept
+   */
+  public ProgramRun(
+      Workload.Plan plan, MaelstromWorkload workload, FaultPlan faults, @Nullable Path logs) {
+    this.plan = plan;
+    this.workload = workload;
+    this.latency = Latency.of(plan.setup());
+    this.services = new Services(plan.setup().seed());
+    this.pacer =
+        new Pacer(
+            nodes.values(),
+            plan.setup().option(TIME).equals("real")
+                ? "-o time=real asks for it"
+                : ThreadStates.AVAILABLE ? null : "this system does not show when a process waits");
+    workload.clients(plan).forEach(client -> clients.add(client.id()));
+    for (String id : plan.served()) {
+      Message init = Message.of("init", "node_id", id, "node_ids", plan.served());
+      greetings.put(id, Stream.concat(Stream.of(init), workload.greetings(plan).stream()).toList());
+    }
+    this.workspace = new Workspace(Program.of(plan.setup()), plan.setup().seed());
+    workspace.prepare(
+        plan.served(),
+        logs,
+        plan.setup().option(LOG).equals("true"),
+        faults.faults().stream().anyMatch(Fault.Clock.class::isInstance));
+  }
+
+  /** How long so many nodes may take to answer {@code init}; they start at the same time. */
+  public static Duration startBound(int nodes) {
+    return Duration.ofSeconds(30L + nodes);
+  }
+
+  Duration startBound() {
+    return startBound(plan.members().size());
+  }
+
+  /** Waits until something holds; false if it does not within the bound. */
+  static boolean await(Duration bound, BooleanSupplier done) {
+    long begin = System.nanoTime();
+    while (!done.getAsBoolean()) {
+      if (System.nanoTime() - begin > bound.toNanos()) {
+        return false;
+      }
+      Pacer.checkInterrupt();
+      LockSupport.parkNanos(500_000);
+    }
+    return true;
+  }
+
+  @Override
+  public Node node(String id) {
+    ProgramNode node = new ProgramNode(this, workspace.files(id));
+    nodes.put(id, node);
+    return node;
+  }
+
+  @Override
+  public void awaitStart() {
+    boolean unused =
+        await(
+            startBound(),
+            () -> {
+              nodes.values().forEach(ProgramNode::settle);
+              nodes.values().forEach(ProgramNode::poll);
+              nodes.forEach((id, node) -> {
+                String failure = node.failure();
+                if (failure != null) {
+                  throw workspace.notStarted(id, failure);
+                }
+              });
+              // Nodes that all wait for input will not answer later either.
+              return nodes.values().stream().allMatch(ProgramNode::serves)
+                  || (pacer.lockstep() && nodes.values().stream().allMatch(ProgramNode::checkIdle));
+            });
+    nodes.forEach((id, node) -> {
+      if (!node.serves()) {
+        throw workspace.notStarted(id, node.silence());
+      }
+    });
+    nodes.values().forEach(ProgramNode::settle);
+    begun = true;
+    pacer.begin();
+  }
+
+  /**
+   * Sends a message of a node. Until all nodes serve there is no network, and it arrives at once.
+   */
+  void send(Env env, String to, Message message) {
+    if (begun) {
+      env.network().send(to, message);
+      return;
+    }
+    Message answer = services.serve(to, env.self(), message);
+    ProgramNode receiver = nodes.get(answer == null ? to : env.self());
+    if (receiver != null) {
+      receiver.deliverAtStart(answer == null ? env.self() : to, answer == null ? message : answer);
+    }
+  }
+
+  @Override
+  public @Nullable Message serve(String service, String from, Message request) {
+    return services.serve(service, from, request);
+  }
+
+  /** Every message of the run passes here, so they are counted too. */
+  @Override
+  public long latency(String from, String to) {
+    long behind = nodes.containsKey(from) ? pacer.behind() : 0;
+    if (isClient(from) || isClient(to)) {
+      withClients++;
+      return behind;
+    }
+    withoutClients++;
+    return latency.mean().isZero()
+        ? behind
+        : behind
+            + latency.draw(
+                links.computeIfAbsent(
+                    from + " " + to, link -> KeyedRandom.of(plan.setup().seed(), "latency", link)));
+  }
+
+  @Override
+  public long advance(long now, long next) {
+    return pacer.advance(now, next);
+  }
+
+  @Override
+  public void poll() {
+    if (pacer.pollDue()) {
+      nodes.values().forEach(ProgramNode::poll);
+    }
+  }
+
+  @Override
+  public void turn(String id, Trace.Turn turn) {
+    ProgramNode node = Objects.requireNonNull(nodes.get(id), id);
+    try {
+      switch (turn) {
+        case STARTED -> {}
+        case PAUSED -> node.pause(true);
+        case RESUMED -> node.pause(false);
+        case KILLED, STOPPED, CRASHED -> node.kill();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void steer(String id, Cluster.ClockState state) {
+    workspace.steer(id, Objects.requireNonNull(nodes.get(id), id).processes(), state);
+  }
+
+  @Override
+  public List<Map<String, @Nullable Object>> remarks(History history) {
+    List<Map<String, @Nullable Object>> remarks = new ArrayList<>();
+    if (!history.operations().isEmpty()) {
+      remarks.add(Figures.messages(history, withoutClients, withClients));
+    }
+    remarks.addAll(Figures.latencies(history));
+    remarks.addAll(workload.remarks(history));
+    remarks.add(Figures.time(pacer.whyNot()));
+    remarks.addAll(mishaps.remarks());
+    return remarks;
+  }
+
+  @Override
+  public List<String> notes() {
+    return workspace.stderrNotes();
+  }
+
+  Workspace workspace() {
+    return workspace;
+  }
+
+  boolean begun() {
+    return begun;
+  }
+
+  Pacer pacer() {
+    return pacer;
+  }
+
+  Mishaps mishaps() {
+    return mishaps;
+  }
+
+  /** The requests that a node answers before it serves, {@code init} first. */
+  List<Message> greetings(String id) {
+    return greetings.getOrDefault(id, List.of());
+  }
+
+  long nextId() {
+    return ids++;
+  }
+
+  boolean isClient(String name) {
+    return clients.contains(name);
+  }
+
+  boolean exists(String name) {
+    return plan.members().containsKey(name) || isClient(name) || Services.NAMES.contains(name);
+  }
+
+  @Override
+  public void close() {
+    try (workspace) {
+      nodes.values().forEach(ProgramNode::kill);
+    }
+  }
+}

@@ -1,0 +1,193 @@
+package dev.faultline.maelstrom.process;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the threads of a process and of its descendants are doing, as Linux shows it in {@code
+ * /proc}. The files stay open, since they are read for every message.
+ */
+final class ThreadStates implements AutoCloseable {
+  /** Whether this system shows enough. */
+  static final boolean AVAILABLE =
+      Files.isReadable(Path.of("/proc/thread-self/children"))
+          && Files.isReadable(Path.of("/proc/thread-self/syscall"));
+
+  private final long root;
+  private final List<Task> tasks = new ArrayList<>();
+  private final byte[] buffer = new byte[8_192];
+
+  /** A thread, with what it showed when the threads were listed. */
+  private static final class Task {
+    final Path process;
+    final Path directory;
+    final RandomAccessFile status;
+    final RandomAccessFile children;
+    long siblings;
+    String started = "";
+    long switches;
+
+    Task(Path process, Path directory) throws IOException {
+      this.process = process;
+      this.directory = directory;
+      this.status = new RandomAccessFile(directory.resolve("status").toFile(), "r");
+      try {
+        this.children = new RandomAccessFile(directory.resolve("children").toFile(), "r");
+      } catch (IOException e) {
+        status.close();
+        throw e;
+      }
+    }
+  }
+
+  ThreadStates(long root) {
+    this.root = root;
+  }
+
+  /**
+   * Whether no thread has work. One look is not enough, since a thread may wake another that was
+   * looked at already; so all have to sleep twice, and not have run in between.
+   */
+  boolean asleep() {
+    return look(true) && look(false);
+  }
+
+  /** Whether no thread has work, and none will have until the process gets input. */
+  boolean waitsForInputOnly() {
+    try {
+      if (!look(true)) {
+        return false;
+      }
+      for (Task task : tasks) {
+        if (!Waits.endless(task.process, call(task))
+            || (task.directory.endsWith(task.process.getFileName())
+                && hasTimerFile(task.process))) {
+          return false;
+        }
+      }
+      return look(false);
+    } catch (IOException endedOrForbidden) {
+      return false;
+    }
+  }
+
+  private boolean look(boolean first) {
+    try {
+      if (tasks.isEmpty()) {
+        list(root);
+      }
+      for (Task task : tasks) {
+        String status = read(task.status);
+        if (number(status, "\nThreads:") != task.siblings
+            || (first && !read(task.children).equals(task.started))) {
+          close();
+          return false;
+        }
+        char state = status.charAt(status.indexOf("\nState:") + "\nState:\t".length());
+        boolean unclaimedChild = state == 'Z' && !task.process.endsWith(Long.toString(root));
+        if (state != 'S' && !unclaimedChild) {
+          return false;
+        }
+        long switches = number(status, "\nvoluntary_ctxt_switches:");
+        if (switches != task.switches && !rests(task, first)) {
+          return false;
+        }
+        task.switches = switches;
+      }
+      return !tasks.isEmpty();
+    } catch (IOException aThreadHasEnded) {
+      close();
+      return false;
+    }
+  }
+
+  /**
+   * Whether a sleeping thread that has run since the last look is at rest. Go's threads sleep for a
+   * moment before they take over work, and its monitor thread wakes itself again and again.
+   */
+  private boolean rests(Task task, boolean first) throws IOException {
+    return switch (Waits.sleep(task.process, call(task))) {
+      case BRIEF -> false;
+      case LONG -> true;
+      case NONE -> first;
+    };
+  }
+
+  private void list(long pid) throws IOException {
+    Path process = Path.of("/proc", Long.toString(pid));
+    List<Path> threads;
+    try (Stream<Path> all = Files.list(process.resolve("task"))) {
+      threads = all.toList();
+    } catch (UncheckedIOException e) {
+      throw new IOException(e);
+    }
+    for (Path thread : threads) {
+      Task task = new Task(process, thread);
+      tasks.add(task);
+      task.siblings = threads.size();
+      task.started = read(task.children);
+      for (String child : task.started.split(" ", -1)) {
+        if (!child.isBlank()) {
+          list(Long.parseLong(child.strip()));
+        }
+      }
+    }
+  }
+
+  private static boolean hasTimerFile(Path process) throws IOException {
+    try (DirectoryStream<Path> open = Files.newDirectoryStream(process.resolve("fd"))) {
+      for (Path file : open) {
+        if (Files.readSymbolicLink(file).toString().contains("[timerfd]")) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  /** The system call that a thread waits in; empty where that may not be read. */
+  private String call(Task task) {
+    try (RandomAccessFile file =
+        new RandomAccessFile(task.directory.resolve("syscall").toFile(), "r")) {
+      return read(file);
+    } catch (IOException forbidden) {
+      return "";
+    }
+  }
+
+  private String read(RandomAccessFile file) throws IOException {
+    file.seek(0);
+    return new String(buffer, 0, Math.max(0, file.read(buffer)), StandardCharsets.ISO_8859_1);
+  }
+
+  private static long number(String status, String name) throws IOException {
+    int at = status.indexOf(name);
+    if (at < 0) {
+      throw new IOException("no" + name);
+    }
+    return Long.parseLong(
+        status.substring(at + name.length(), status.indexOf('\n', at + 1)).strip());
+  }
+
+  /** Closes the files; the next look lists the threads anew. */
+  @Override
+  public void close() {
+    for (Task task : tasks) {
+      try {
+        task.status.close();
+        task.children.close();
+      } catch (IOException nothingWasWritten) {
+        // They were only read.
+      }
+    }
+    tasks.clear();
+  }
+}

@@ -1,0 +1,166 @@
+package dev.faultline.maelstrom.process;
+
+import dev.faultline.harness.Cluster;
+import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.IoErrors;
+import dev.faultline.harness.Reaper;
+import dev.faultline.harness.reaper.Directories;
+import dev.faultline.harness.reaper.JvmCommand;
+import dev.faultline.harness.reaper.ProcessReaper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the processes of one run are started: their directories and logs, their clocks, and the
+ * reaper that removes all of it if the harness is killed.
+ */
+public final class Workspace implements AutoCloseable {
+  /** The variable that names a directory of the node's own, which outlives a kill. */
+  public static final String DATA = "FAULTLINE_DATA";
+
+  /** One for all runs of this JVM, since a search makes many; it ends when the JVM does. */
+  private static @Nullable ProcessReaper reaper;
+
+  private final Program program;
+  private final long seed;
+  private final Path scratch = scratch();
+  private final Map<String, NodeFiles> files = new LinkedHashMap<>();
+  private @Nullable ClockLibrary clocks;
+
+  Workspace(Program program, long seed) {
+    this.program = program;
+    this.seed = seed;
+  }
+
+  private static Path scratch() {
+    try {
+      Path directory = Files.createTempDirectory("faultline-maelstrom-");
+      reaper().directory(directory);
+      return directory;
+    } catch (IOException e) {
+      throw IoErrors.about(
+          Path.of(System.getProperty("java.io.tmpdir")), "no directory can be made in it", e);
+    }
+  }
+
+  private static synchronized Reaper reaper() {
+    if (reaper == null) {
+      reaper = ProcessReaper.start("maelstrom");
+    }
+    return reaper;
+  }
+
+  /**
+   * Makes the files of the nodes; if that fails, nothing is left.
+   *
+   * @param logs where their logs go; null if they are not kept
+   */
+  void prepare(List<String> nodes, @Nullable Path logs, boolean logMessages, boolean wrongClocks) {
+    boolean prepared = false;
+    try {
+      for (String id : nodes) {
+        files.put(
+            id,
+            new NodeFiles(
+                scratch.resolve(id),
+                (logs == null ? scratch.resolve("logs") : logs).resolve(id),
+                logMessages));
+      }
+      clocks = wrongClocks ? new ClockLibrary(scratch.resolve("clocks")) : null;
+      prepared = true;
+    } catch (IOException e) {
+      throw IoErrors.about(scratch, "the nodes cannot be set up", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      Pacer.checkInterrupt();
+    } finally {
+      if (!prepared) {
+        close();
+      }
+    }
+  }
+
+  NodeFiles files(String id) {
+    return Objects.requireNonNull(files.get(id), id);
+  }
+
+  NodeProcess launch(String id) throws IOException {
+    NodeFiles own = files(id);
+    ProcessBuilder builder =
+        JvmCommand.detached(program.command())
+            .directory(own.data().toFile())
+            .redirectError(ProcessBuilder.Redirect.appendTo(own.stderr().toFile()));
+    builder.environment().put(DATA, own.data().toString());
+    // Otherwise Python orders its sets of texts differently in each process.
+    builder
+        .environment()
+        .putIfAbsent("PYTHONHASHSEED", Integer.toUnsignedString(Long.hashCode(seed)));
+    if (clocks != null) {
+      builder.environment().putAll(clocks.environment(id));
+    }
+    NodeProcess process = new NodeProcess(builder);
+    reaper().process(process.pid());
+    return process;
+  }
+
+  /** These processes are killed if the harness is. */
+  void guard(List<ProcessHandle> processes) {
+    processes.forEach(process -> reaper().process(process.pid()));
+  }
+
+  void steer(String id, List<ProcessHandle> processes, Cluster.ClockState state) {
+    if (clocks == null) {
+      throw new EnvironmentException(
+          id + ": its clock can be made wrong only by a fault of the plan");
+    }
+    clocks.set(id, processes, state);
+  }
+
+  /** The error for a node that does not serve, with the end of its log. */
+  EnvironmentException notStarted(String id, String why) {
+    List<String> tail = files(id).stderrTail(0, 4);
+    return new EnvironmentException(
+        "%s (%s) %s%s"
+            .formatted(
+                id,
+                program.file(),
+                why,
+                tail.isEmpty() ? "" : "; its stderr ends: " + String.join(" | ", tail)));
+  }
+
+  /** Who wrote to standard error, and one line of it; empty if nobody did. */
+  List<String> stderrNotes() {
+    List<String> writers =
+        files.keySet().stream().filter(id -> files(id).stderrSize() > 0).toList();
+    if (writers.isEmpty()) {
+      return List.of();
+    }
+    String first = writers.getFirst();
+    return List.of(
+        "%d of %d nodes wrote to stderr, see nodes/*/stderr.log; the last line of %s: %s"
+            .formatted(
+                writers.size(),
+                files.size(),
+                first,
+                String.join("", files(first).stderrTail(0, 1))));
+  }
+
+  @Override
+  public void close() {
+    try {
+      for (NodeFiles own : files.values()) {
+        own.close();
+      }
+    } catch (IOException e) {
+      throw IoErrors.about(scratch, "a log of messages cannot be written", e);
+    } finally {
+      Directories.delete(scratch);
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package dev.faultline.maelstrom.workload;
+
+import dev.faultline.harness.Client;
+import dev.faultline.json.JsonView;
+import java.util.Map;
+
+/** The codes of errors in Maelstrom's protocol. */
+public final class ErrorCodes {
+  public static final int NOT_SUPPORTED = 10;
+  public static final int MALFORMED_REQUEST = 12;
+  public static final int NO_SUCH_KEY = 20;
+  public static final int PRECONDITION_FAILED = 22;
+  public static final int TXN_CONFLICT = 30;
+
+  /** After any other error, the request may or may not have taken effect. */
+  private static final Map<Long, String> DEFINITE =
+      Map.of(
+          1L, "node-not-found",
+          10L, "not-supported",
+          11L, "temporarily-unavailable",
+          12L, "malformed-request",
+          14L, "abort",
+          20L, "key-does-not-exist",
+          21L, "key-already-exists",
+          22L, "precondition-failed",
+          30L, "txn-conflict");
+
+  /** How the reason of every failure begins. */
+  static final String REASON = "error ";
+
+  private ErrorCodes() {}
+
+  /** What an answer of the type {@code error} means. */
+  static Client.Result result(JsonView error) {
+    long code = error.get("code").integer();
+    JsonView text = error.find("text");
+    String name = DEFINITE.get(code);
+    String reason =
+        REASON
+            + code
+            + (name == null ? "" : " " + name)
+            + (text == null ? "" : ": " + text.value());
+    return name == null ? new Client.Result.Info(reason) : new Client.Result.Fail(reason);
+  }
+}

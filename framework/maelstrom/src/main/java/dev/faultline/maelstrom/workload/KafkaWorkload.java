@@ -1,0 +1,191 @@
+package dev.faultline.maelstrom.workload;
+
+import dev.faultline.harness.Client.Invocation;
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target.Option;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generator.Ask;
+import dev.faultline.harness.gen.Generator.Completed;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.history.Outcome;
+import dev.faultline.json.JsonView;
+import dev.faultline.maelstrom.checker.KafkaLogs;
+import dev.faultline.maelstrom.checker.KafkaRules;
+import dev.faultline.node.Message;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Clients send messages to logs, poll several logs from where they have come to, commit these
+ * positions, and now and then go back to the committed ones. The keys in use move on, so that logs
+ * stay short. At the end every node is polled for all keys from offset 0.
+ */
+public final class KafkaWorkload extends MaelstromWorkload {
+  private static final String OFFSETS = "offsets";
+  private static final String REFUSED = "a definite error code";
+
+  // Of a hundred operations, up to these; the others list the committed offsets.
+  private static final int SENDS = 40;
+  private static final int POLLS = 80;
+  private static final int COMMITS = 95;
+
+  public KafkaWorkload() {
+    super("kafka", "Maelstrom: send to logs, poll them, and commit offsets");
+  }
+
+  @Override
+  List<Function> functions() {
+    return List.of(
+        new Function(KafkaLogs.SEND, "a whole number, unique", "its offset", REFUSED),
+        new Function(KafkaLogs.POLL, "{key: offset}", "{key: [[offset, message], …]}", REFUSED),
+        new Function(KafkaLogs.COMMIT, "{key: offset}", "null", REFUSED),
+        new Function(KafkaLogs.LIST, "[key, …]", "{key: offset}", REFUSED));
+  }
+
+  @Override
+  List<Option> ownOptions() {
+    return List.of(KEY_COUNT, WRITES_PER_KEY, SETTLE);
+  }
+
+  /**
+   * The keys in use.
+   *
+   * @param interval operations after which a new key replaces the oldest
+   */
+  private record Window(int width, int interval) {
+    static Window of(Setup setup) {
+      int writes = WorkloadSupport.number(setup, WRITES_PER_KEY.name(), 1, 100_000);
+      return new Window(
+          WorkloadSupport.number(setup, KEY_COUNT.name(), 1, 1_000), writes * 100 / SENDS);
+    }
+
+    List<String> at(long operation) {
+      return LongStream.range(operation / interval, operation / interval + width)
+          .mapToObj(Long::toString)
+          .toList();
+    }
+  }
+
+  /** Where each client polls next, in the keys that it has polled last. */
+  private record Positions(Map<String, Map<String, Long>> byClient) {
+    static final Positions NONE = new Positions(Map.of());
+
+    Map<String, Long> of(String client, Collection<String> keys) {
+      Map<String, Long> own = byClient.getOrDefault(client, Map.of());
+      Map<String, Long> positions = new TreeMap<>();
+      keys.forEach(key -> positions.put(key, own.getOrDefault(key, 0L)));
+      return positions;
+    }
+
+    Positions after(Completed done) {
+      Map<String, Long> next;
+      if (done.outcome() == Outcome.OK && done.f().equals(KafkaLogs.POLL)) {
+        next = afterPoll(done);
+      } else if (done.outcome() == Outcome.OK && done.f().equals(KafkaLogs.LIST)) {
+        next = KafkaLogs.offsets(done.output());
+        // Some programs answer -1 for a key without a commit.
+        next.replaceAll((key, offset) -> Math.max(0, offset));
+      } else {
+        return this;
+      }
+      Map<String, Map<String, Long>> all = new TreeMap<>(byClient);
+      all.put(done.client(), next);
+      return new Positions(all);
+    }
+  }
+
+  /** Where to poll next. */
+  static Map<String, Long> afterPoll(Completed poll) {
+    Map<String, Long> next = KafkaLogs.offsets(poll.input());
+    KafkaLogs.records(poll.output())
+        .forEach((key, records) ->
+            records.forEach(
+                r -> next.computeIfPresent(key, (k, at) -> Math.max(at, r.offset() + 1))));
+    return next;
+  }
+
+  @Override
+  public Generator generator(Plan plan) {
+    Window window = Window.of(plan.setup());
+    Generators.Asker<Positions> asker =
+        (positions, client, random, n) ->
+            ask(client.client(), positions.of(client.client(), window.at(n)), random, n);
+    return paced(plan, Generators.learning(id(), Positions.NONE, asker, Positions::after));
+  }
+
+  private static Ask ask(
+      String client, Map<String, Long> positions, RandomGenerator random, long n) {
+    List<String> keys = List.copyOf(positions.keySet());
+    int choice = random.nextInt(100);
+    if (choice < SENDS) {
+      return new Ask(client, KafkaLogs.SEND, keys.get(random.nextInt(keys.size())), n + 1);
+    }
+    if (choice >= COMMITS) {
+      return new Ask(client, KafkaLogs.LIST, null, keys);
+    }
+    Map<String, Long> processed = new TreeMap<>(positions);
+    processed.values().removeIf(position -> position == 0);
+    processed.replaceAll((key, position) -> position - 1);
+    return choice < POLLS || processed.isEmpty()
+        ? new Ask(client, KafkaLogs.POLL, null, positions)
+        : new Ask(client, KafkaLogs.COMMIT, null, processed);
+  }
+
+  @Override
+  public Generator finalGenerator(Plan plan) {
+    return finalGenerator(plan, 0);
+  }
+
+  @Override
+  public Generator finalGenerator(Plan plan, long invoked) {
+    Window window = Window.of(plan.setup());
+    long end = invoked / window.interval + window.width;
+    return Generators.phases(
+        Generators.sleep(WorkloadSupport.duration(plan.setup(), SETTLE.name())),
+        Generators.eachClient(
+            WorkloadSupport.onePerNode(clients(plan)), client -> FinalPolls.upTo(end)));
+  }
+
+  @Override
+  public Minimums minimums(Plan plan) {
+    return super.minimums(plan).reading(KafkaLogs.POLL, KafkaLogs.LIST);
+  }
+
+  @Override
+  List<CheckerSpec> properties(Plan plan) {
+    return KafkaRules.PROPERTIES.stream().map(property -> CheckerSpec.of(property.id())).toList();
+  }
+
+  @Override
+  Message request(Invocation op) {
+    return switch (op.f()) {
+      case KafkaLogs.SEND -> Message.of(op.f(), "key", op.key(), "msg", op.value());
+      case KafkaLogs.LIST -> Message.of(op.f(), "keys", op.value());
+      default -> Message.of(op.f(), OFFSETS, op.value());
+    };
+  }
+
+  @Override
+  @Nullable Object output(Invocation op, JsonView answer) {
+    return switch (op.f()) {
+      case KafkaLogs.SEND -> answer.get("offset").integer();
+      case KafkaLogs.POLL -> {
+        Map<String, Object> logs = new TreeMap<>();
+        KafkaLogs.records(answer.get("msgs"))
+            .forEach((key, records) ->
+                logs.put(key, records.stream().map(KafkaLogs.Record::toJson).toList()));
+        yield logs;
+      }
+      case KafkaLogs.LIST -> KafkaLogs.offsets(answer.get(OFFSETS));
+      default -> null;
+    };
+  }
+}

@@ -1,0 +1,44 @@
+package dev.faultline.maelstrom.workload;
+
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target.Option;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * How long messages between nodes, and between nodes and services, take without a fault.
+ *
+ * @param distribution {@code constant}, {@code uniform} or {@code exponential}
+ */
+public record Latency(Duration mean, String distribution) {
+  private static final String MEAN = "latency";
+  private static final String DISTRIBUTION = "latency-dist";
+
+  public static final List<Option> OPTIONS =
+      List.of(
+          new Option(MEAN, "0", List.of(), "mean time of a message between nodes, milliseconds"),
+          new Option(
+              DISTRIBUTION,
+              "constant",
+              List.of("constant", "uniform", "exponential"),
+              "how these times vary"));
+
+  public static Latency of(Setup setup) {
+    return new Latency(
+        Duration.ofMillis(WorkloadSupport.number(setup, MEAN, 0, 60_000)),
+        setup.option(DISTRIBUTION));
+  }
+
+  /** Of one message, nanoseconds. */
+  public long draw(RandomGenerator random) {
+    double factor =
+        switch (distribution) {
+          case "uniform" -> 2 * random.nextDouble();
+          case "exponential" -> -StrictMath.log(1 - random.nextDouble());
+          default -> 1;
+        };
+    return (long) (factor * mean.toNanos());
+  }
+}

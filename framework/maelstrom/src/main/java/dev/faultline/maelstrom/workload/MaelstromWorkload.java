@@ -1,0 +1,238 @@
+package dev.faultline.maelstrom.workload;
+
+import dev.faultline.harness.Client;
+import dev.faultline.harness.Client.Invocation;
+import dev.faultline.harness.Client.Result;
+import dev.faultline.harness.Setup;
+import dev.faultline.harness.Target.Option;
+import dev.faultline.harness.Workload;
+import dev.faultline.harness.gen.Generator;
+import dev.faultline.harness.gen.Generators;
+import dev.faultline.history.History;
+import dev.faultline.json.JsonException;
+import dev.faultline.json.JsonView;
+import dev.faultline.maelstrom.checker.Answers;
+import dev.faultline.maelstrom.checker.SuccessRate;
+import dev.faultline.node.Message;
+import dev.faultline.spec.CheckerSpec;
+import dev.faultline.spec.Minimums;
+import dev.faultline.workloads.WorkloadSupport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Maelstrom's workloads have in common: a client for each node, five requests a second, and
+ * five seconds for an answer. The id of each is {@code maelstrom.NAME}, as is that of its client
+ * interface.
+ */
+public abstract class MaelstromWorkload implements Workload {
+  /** How the ids begin. */
+  public static final String PREFIX = "maelstrom.";
+
+  /** The option that says whether properties count that Maelstrom does not check. */
+  public static final String CHECKS = "checks";
+
+  public static final String STRICT = "strict";
+
+  static final Option SETTLE =
+      new Option("settle", "10s", List.of(), "time between the heal and the final reads");
+  static final Option KEY_COUNT = new Option("key-count", "4", List.of(), "keys in use at a time");
+  static final Option WRITES_PER_KEY =
+      new Option("max-writes-per-key", "16", List.of(), "about how many writes a key gets");
+
+  private static final String AVAILABILITY = "availability";
+  private static final double RATE = 5;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final String name;
+  private final String summary;
+
+  MaelstromWorkload(String name, String summary) {
+    this.name = name;
+    this.summary = summary;
+  }
+
+  abstract List<Function> functions();
+
+  /** The options that only this workload has. */
+  List<Option> ownOptions() {
+    return List.of();
+  }
+
+  /** What judges the operations; the first is told first. */
+  abstract List<CheckerSpec> properties(Plan plan);
+
+  /** The body of the request for an operation. */
+  abstract Message request(Invocation op);
+
+  /**
+   * The output of an operation, from an answer of the right type.
+   *
+   * @throws JsonException if the answer has another shape than the protocol says
+   */
+  abstract @Nullable Object output(Invocation op, JsonView answer);
+
+  /** As {@link #output}, allowing what Maelstrom overlooks. */
+  @Nullable Object lenientOutput(Invocation op, JsonView answer) {
+    return output(op, answer);
+  }
+
+  /** What an answer of the type {@code error} means. */
+  Result error(Invocation op, JsonView answer, Setup setup) {
+    return ErrorCodes.result(answer);
+  }
+
+  /** Requests that a node has to answer after {@code init}, before it serves. */
+  public List<Message> greetings(Plan plan) {
+    return List.of();
+  }
+
+  /** What this workload has to say about a run; see {@link Cosimulation#remarks}. */
+  public List<Map<String, @Nullable Object>> remarks(History history) {
+    return List.of();
+  }
+
+  @Override
+  public final String id() {
+    return PREFIX + name;
+  }
+
+  @Override
+  public final String summary() {
+    return summary;
+  }
+
+  @Override
+  public final Interface clientInterface() {
+    return new Interface(id(), functions());
+  }
+
+  @Override
+  public final List<Option> options() {
+    List<Option> options = new ArrayList<>(ownOptions());
+    options.add(
+        new Option(
+            AVAILABILITY, "0", List.of(), "share of requests that must succeed: 0 to 1, or total"));
+    options.add(WorkloadSupport.load());
+    return List.copyOf(options);
+  }
+
+  @Override
+  public final List<ClientSpec> clients(Plan plan) {
+    return WorkloadSupport.clients(plan, 1, "worker");
+  }
+
+  @Override
+  public final List<CheckerSpec> checkers(Plan plan) {
+    List<CheckerSpec> checkers = new ArrayList<>(properties(plan));
+    double least = availability(plan.setup().option(AVAILABILITY));
+    if (least > 0) {
+      checkers.add(
+          new CheckerSpec(
+              SuccessRate.PROPERTY.id(),
+              new TreeMap<>(Map.of("least", least, "timeoutNanos", deadline(plan, "").toNanos()))));
+    }
+    checkers.add(CheckerSpec.of(Answers.PROPERTY.id()));
+    return List.copyOf(checkers);
+  }
+
+  private static double availability(String text) {
+    if (!text.matches("total|0|1(\\.0*)?|0?\\.\\d+")) {
+      throw new IllegalArgumentException(
+          "-o %s=%s: want a number from 0 to 1, or total".formatted(AVAILABILITY, text));
+    }
+    return text.equals("total") ? 1 : Double.parseDouble(text);
+  }
+
+  /** At Maelstrom's default rate, requests hardly ever overlap. */
+  @Override
+  public Minimums minimums(Plan plan) {
+    return Minimums.STANDARD.pairs(0);
+  }
+
+  @Override
+  public Duration deadline(Plan plan, String f) {
+    return TIMEOUT;
+  }
+
+  /** These operations, at the rate of the run. */
+  final Generator paced(Plan plan, Generator operations) {
+    return WorkloadSupport.loaded(plan, name + "/pace", RATE, operations);
+  }
+
+  /** One more call at every node. */
+  final Generator fromEveryNode(Plan plan, String f, Generators.Maker maker) {
+    return Generators.oncePerClient("final/" + f, WorkloadSupport.onePerNode(clients(plan)), maker);
+  }
+
+  /** The plan for a general workload with these options, at the rate and clients of this one. */
+  final Plan planOf(Workload general, Plan plan, Map<String, String> changed) {
+    Setup setup = plan.setup();
+    Map<String, String> options = new TreeMap<>();
+    general.options().forEach(option -> options.put(option.name(), option.defaultValue()));
+    options.put("load", setup.option("load"));
+    options.putAll(changed);
+    return new Plan(
+        new Setup(
+            setup.variant(),
+            setup.environment(),
+            options,
+            setup.nodes(),
+            clients(plan).size(),
+            WorkloadSupport.rate(plan, RATE),
+            setup.time(),
+            setup.seed()),
+        plan.members(),
+        plan.timing());
+  }
+
+  /** Histories call keys {@code x1}, {@code x2}, …; programs expect the numbers. */
+  static long keyNumber(@Nullable Object key) {
+    return Long.parseLong(String.valueOf(key).substring(1));
+  }
+
+  /** A list in an answer; Go writes an empty one as null. */
+  static List<JsonView> list(JsonView answer, String field) {
+    JsonView list = answer.get(field);
+    return list.value() == null ? List.of() : list.list();
+  }
+
+  /** The client of this workload. */
+  public final Client.Codec codec(Setup setup) {
+    return new Client.Codec() {
+      @Override
+      public Set<String> definite(String f) {
+        return Set.of(ErrorCodes.REASON);
+      }
+
+      @Override
+      public Message request(Invocation op) {
+        return MaelstromWorkload.this.request(op);
+      }
+
+      @Override
+      public Result reply(Invocation op, Message reply) {
+        JsonView answer = JsonView.of("answer", reply.body());
+        try {
+          JsonView type = answer.get("type");
+          if (type.string().equals("error")) {
+            return error(op, answer, setup);
+          }
+          String wanted = request(op).type() + "_ok";
+          if (!type.string().equals(wanted)) {
+            throw type.error("'%s', want '%s' or 'error'".formatted(type.string(), wanted));
+          }
+          return new Result.Ok(
+              setup.option(CHECKS).equals(STRICT) ? output(op, answer) : lenientOutput(op, answer));
+        } catch (JsonException e) {
+          return new Result.Info(Answers.MALFORMED + e.getMessage());
+        }
+      }
+    };
+  }
+}

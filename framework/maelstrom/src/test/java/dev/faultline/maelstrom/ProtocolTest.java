@@ -1,0 +1,226 @@
+package dev.faultline.maelstrom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.harness.Cosimulation;
+import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.judge.Judgement.Status;
+import dev.faultline.harness.plan.Request;
+import dev.faultline.harness.reaper.Processes;
+import dev.faultline.harness.run.Experiment;
+import dev.faultline.harness.run.RunResult;
+import dev.faultline.history.Operation;
+import dev.faultline.json.Json;
+import dev.faultline.maelstrom.process.ClockLibrary;
+import dev.faultline.spec.FaultPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a run does with a program that does not keep to the protocol, and with faults. */
+@EnabledOnOs(OS.LINUX)
+final class ProtocolTest {
+  private static final Path UNRULY =
+      Runs.ROOT.resolve("framework/maelstrom/src/test/resources/unruly.py");
+
+  @TempDir Path dir;
+
+  private static Request.Builder unruly(String mode) {
+    return Runs.of(UNRULY, "echo", mode, Map.of()).rate(20);
+  }
+
+  private RunResult run(Request.Builder request) {
+    return Runs.run(request, dir.resolve("run"));
+  }
+
+  /** What a node has logged after this word, a line each. */
+  private List<String> logged(String node, String word) throws IOException {
+    return Files.readAllLines(dir.resolve("run/nodes").resolve(node).resolve("stderr.log")).stream()
+        .filter(line -> line.startsWith(word + " "))
+        .map(line -> line.substring(word.length() + 1))
+        .toList();
+  }
+
+  private static void isGone(String pid) throws InterruptedException {
+    assertThat(Processes.awaitDeath(Long.parseLong(pid), Duration.ofSeconds(5))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"prints, <it>", "misaddresses, n99"})
+  void aWrongLineIsToldAndTheNodeGoesOn(String mode, String quoted) {
+    RunResult run = run(unruly(mode));
+    assertThat(run.judgement().status()).isEqualTo(Status.VALID);
+    assertThat(run.history().operations()).hasSizeGreaterThan(20).allMatch(Operation::ok);
+    assertThat(Runs.remarks(run, "stdout"))
+        .singleElement()
+        .asString()
+        .contains(quoted, "the first of 2");
+    assertThat(run.notes()).singleElement().asString().contains("stderr", "start 1");
+  }
+
+  @Test
+  void aCrashIsToldWithItsLineAndTheNodeIsStartedAgain() throws IOException {
+    RunResult run = run(unruly("crashes"));
+    assertThat(Runs.broken(run.judgement())).contains("node.no-crash");
+    assertThat(Runs.remarks(run, "crash"))
+        .singleElement()
+        .asString()
+        .contains("exit code 1; ValueError: the third is too much");
+    assertThat(logged("n0", "start")).startsWith("1", "2");
+    assertThat(run.history().operations().getLast().ok()).isTrue();
+    assertThat(logged("n0", "child")).isNotEmpty().allSatisfy(ProtocolTest::isGone);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mistypes, protocol.answers", "ignores, echo.same"})
+  void aWrongOrMissingAnswerBreaksAProperty(String mode, String property) {
+    assertThat(Runs.broken(run(unruly(mode)).judgement())).contains(property);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"total, true", "0.5, false"})
+  void theShareOfSuccessesCountsWhenItIsAskedFor(String share, boolean broken) {
+    RunResult run = run(Runs.of(UNRULY, "echo", "refuses", Map.of("availability", share)).rate(20));
+    assertThat(Runs.broken(run.judgement()).contains("requests.success-rate")).isEqualTo(broken);
+  }
+
+  @Test
+  void aProgramThatEndsAtOnceIsRefusedWithItsLastWords() {
+    assertThatThrownBy(() -> run(unruly("exits")))
+        .isInstanceOf(EnvironmentException.class)
+        .hasMessageContainingAll("exit code 1", "no module named <missing>");
+  }
+
+  @Test
+  void aProgramThatDoesNotAnswerInitIsToldWhy() {
+    assertThatThrownBy(() -> run(Runs.of(UNRULY, "echo", "never-ends-a-line", Map.of()).nodes(1)))
+        .hasMessageContainingAll("did not answer init", "lacks a line end");
+  }
+
+  @Test
+  void aFileThatCannotBeRunIsRefusedBeforeTheStart() throws IOException {
+    Path plain = Files.createFile(dir.resolve("plain file"));
+    assertThatThrownBy(() -> run(Runs.of(plain, "echo", "", Map.of())))
+        .hasMessageContaining("chmod +x '" + plain + "'");
+    assertThatThrownBy(() -> run(Runs.of(dir.resolve("absent"), "echo", "", Map.of())))
+        .hasMessageContaining("no such file");
+  }
+
+  @Test
+  void aNodeMayCallAServiceBeforeItAnswersInit() throws IOException {
+    assertThat(run(unruly("asks-first")).judgement().status()).isEqualTo(Status.VALID);
+    assertThat(logged("n1", "timestamp")).containsExactly("1");
+  }
+
+  @Test
+  void aRequestMayBePassedOnUnderTheClientsName() {
+    RunResult run = run(unruly("forwards"));
+    assertThat(run.history().operations(op -> "n1".equals(op.node())))
+        .isNotEmpty()
+        .allMatch(Operation::ok);
+  }
+
+  @Test
+  void aProgramThatWaitsGetsRealTimeAndTheRunSaysSo() {
+    RunResult run = run(unruly("sleeps"));
+    assertThat(run.judgement().status()).isEqualTo(Status.VALID);
+    assertThat(Cosimulation.isRepeatable(run.history())).isFalse();
+    assertThat(Runs.remarks(run, "time"))
+        .singleElement()
+        .asString()
+        .startsWith("real: at ")
+        .contains("wrote without");
+  }
+
+  @Test
+  void aKillEndsAllProcessesOfANodeAndKeepsItsDirectory() throws IOException {
+    RunResult run =
+        run(
+            unruly("forks")
+                .plan(
+                    Runs.plan(
+                        """
+                        {"id": "f1", "do": "kill", "node": "n0", "from": {"at": "500ms"}, "for": "500ms"}\
+                        """)));
+    assertThat(run.judgement().status()).as("%s", run.judgement()).isEqualTo(Status.VALID);
+    assertThat(logged("n0", "start")).containsExactly("1", "2");
+    List<String> processes = new ArrayList<>(logged("n0", "pid"));
+    processes.addAll(logged("n0", "child"));
+    assertThat(processes).hasSize(4).allSatisfy(ProtocolTest::isGone);
+  }
+
+  @Test
+  void aPauseStopsTheTimersOfTheProcess() throws IOException {
+    RunResult run =
+        run(
+            Runs.of(UNRULY, "echo", "ticks", Map.of("time", "real"))
+                .rate(20)
+                .plan(
+                    Runs.plan(
+                        """
+                        {"id": "f1", "do": "pause", "node": "n0", "from": {"at": "400ms"}, "for": "1500ms"}\
+                        """)));
+    assertThat(run.judgement().status()).as("%s", run.judgement()).isEqualTo(Status.VALID);
+    assertThat(logged("n0", "gap")).anyMatch(seconds -> Double.parseDouble(seconds) > 0.7);
+  }
+
+  @Test
+  void messagesAreLostAndDuplicatedWhateverTheirBody() throws IOException {
+    RunResult run =
+        run(
+            unruly("counts")
+                .rate(100)
+                .plan(
+                    Runs.plan(
+                        """
+                        {"id": "f1", "do": "link", "source": "n0", "target": "n1", "loss": 30, "duplicate": 30, "from": {"at": "200ms"}, "for": "1s"}\
+                        """)));
+    assertThat(run.judgement().status()).as("%s", run.judgement()).isEqualTo(Status.VALID);
+    List<String> arrived = logged("n1", "n0 sent");
+    int distinct = new TreeSet<>(arrived).size();
+    assertThat(arrived).startsWith("['n0', 1]").hasSizeGreaterThan(distinct);
+    assertThat(distinct).isLessThan(run.history().operations(op -> "n0".equals(op.node())).size());
+  }
+
+  @Test
+  void noSeededPartitionCutsClientsOff() {
+    for (long seed = 1; seed <= 50; seed++) {
+      FaultPlan plan =
+          Experiment.plan(unruly("").nodes(3).faults(List.of("partition")).seed(seed).build())
+              .plan();
+      assertThat(Json.write(plan.toJson())).contains("partition").doesNotContain("clients");
+    }
+  }
+
+  @Test
+  void aClockStepReachesTheProgram() throws IOException {
+    String refusal = ClockLibrary.refusal(UNRULY);
+    Assumptions.assumeTrue(refusal == null, refusal);
+    RunResult run =
+        run(
+            unruly("reads-the-clock")
+                .plan(
+                    Runs.plan(
+                        """
+                        {"id": "f1", "do": "clock", "node": "n0", "offset": "100s", "from": {"at": "500ms"}, "for": "1s"}\
+                        """)));
+    assertThat(run.judgement().status()).as("%s", run.judgement()).isEqualTo(Status.VALID);
+    List<Double> skews = logged("n0", "skew").stream().map(Double::valueOf).toList();
+    assertThat(Collections.max(skews) - skews.getFirst()).isBetween(99.0, 101.0);
+    assertThat(skews.getLast() - skews.getFirst()).isBetween(-1.0, 1.0);
+  }
+}

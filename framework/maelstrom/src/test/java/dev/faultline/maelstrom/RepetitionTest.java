@@ -1,0 +1,50 @@
+package dev.faultline.maelstrom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.Cosimulation;
+import dev.faultline.harness.run.Experiment;
+import dev.faultline.harness.run.Trials;
+import dev.faultline.harness.run.Trials.Trial;
+import dev.faultline.harness.search.Replay;
+import dev.faultline.harness.search.Shrinker;
+import dev.faultline.spec.RunSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** A program that only answers gets the same run from the same seed. */
+@EnabledOnOs(OS.LINUX)
+final class RepetitionTest {
+  private static RunSpec lostUpdates(long seed) {
+    Path counter = Runs.ROOT.resolve("examples/maelstrom/python/counter.py");
+    return Experiment.plan(
+        Runs.of(
+                counter,
+                "g-counter",
+                "broken",
+                Map.of("latency", "20", "latency-dist", "exponential"))
+            .rate(40)
+            .seed(seed)
+            .build());
+  }
+
+  @Test
+  void theSeedDecidesTheHistoryAndAFailureShrinksAndReplays() {
+    Trials trials = Trials.of(lostUpdates(1));
+    Trial first = trials.run(trials.base());
+    assertThat(Cosimulation.isRepeatable(first.history())).isTrue();
+    assertThat(trials.run(trials.base()).hash()).isEqualTo(first.hash());
+    assertThat(trials.run(lostUpdates(2)).hash()).isNotEqualTo(first.hash());
+
+    Trial small =
+        Shrinker.shrink(trials, first, new Shrinker.Limits(8, Duration.ofMinutes(2))).trial();
+    assertThat(small.history().operations().size()).isLessThan(first.history().operations().size());
+    Replay.Repetition shown = Replay.of(small).show();
+    assertThat(shown.again()).isTrue();
+    assertThat(shown.same()).isTrue();
+  }
+}

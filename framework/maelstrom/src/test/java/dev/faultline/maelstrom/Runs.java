@@ -1,0 +1,59 @@
+package dev.faultline.maelstrom;
+
+import dev.faultline.harness.judge.Judgement;
+import dev.faultline.harness.plan.Request;
+import dev.faultline.harness.run.Experiment;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.RunResult;
+import dev.faultline.json.Json;
+import dev.faultline.json.JsonView;
+import dev.faultline.spec.FaultPlan;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Runs of programs, for tests. */
+final class Runs {
+  static final Path ROOT = Path.of(System.getProperty("faultline.root"));
+
+  private Runs() {}
+
+  /** Two seconds of a program on two nodes, without faults. */
+  static Request.Builder of(
+      Path program, String workload, String argument, Map<String, String> more) {
+    Map<String, String> options = new TreeMap<>(more);
+    options.put("bin", program.toString());
+    options.put("args", Json.write(List.of(argument)));
+    return Request.builder("maelstrom")
+        .workload(workload)
+        .options(options)
+        .nodes(2)
+        .time(Duration.ofSeconds(2))
+        .seed(1L);
+  }
+
+  static RunResult run(Request.Builder request, Path dir) {
+    return Experiment.run(Experiment.plan(request.build()), dir, Progress.NONE);
+  }
+
+  static FaultPlan plan(String faults) {
+    return FaultPlan.fromJson(JsonView.parse("plan", "{\"faults\": [" + faults + "]}"));
+  }
+
+  static List<String> broken(Judgement judgement) {
+    return judgement.findings().stream()
+        .filter(Judgement.Finding::fails)
+        .map(Judgement.Finding::property)
+        .toList();
+  }
+
+  /** The texts of a run's remarks with this label. */
+  static List<String> remarks(RunResult run, String label) {
+    return run.history().nodeEvents().stream()
+        .filter(e -> label.equals(e.facts().get("label")))
+        .map(e -> String.valueOf(e.facts().get("text")))
+        .toList();
+  }
+}
