@@ -3,7 +3,6 @@ package dev.faultline.junit;
 import dev.faultline.harness.judge.Judgement;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
-import dev.faultline.harness.run.Progress;
 import dev.faultline.json.JsonView;
 import dev.faultline.spec.FaultPlan;
 import java.io.IOException;
@@ -101,8 +100,7 @@ public final class SimRun {
    */
   public String verdict() throws IOException {
     Path own = Files.createTempDirectory(dir, "run");
-    Judgement judged =
-        Experiment.run(Experiment.plan(request.build()), own, Progress.NONE).judgement();
+    Judgement judged = Experiment.runForVerdict(Experiment.plan(request.build()), own).judgement();
     Judgement.Finding finding = judged.headline();
     return judged.status()
         + (finding == null ? "" : " " + finding.property())

@@ -6,9 +6,11 @@ import dev.faultline.checker.Witness;
 import dev.faultline.checker.model.Whole;
 import dev.faultline.history.Operation;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -103,18 +105,21 @@ final class LogReads {
   }
 
   private static Verdict holes(List<Operation> ops) {
-    TreeSet<Number> known = new TreeSet<>(Whole::compare);
+    // Most offsets are read many times, so they are sorted only once they are distinct.
+    Set<Number> seen = new LinkedHashSet<>();
     for (Operation op : ops) {
       Number offset =
           op.f().equals("append") && op.ok() ? OperationValues.whole(op.output()) : null;
       if (offset != null) {
-        known.add(offset);
+        seen.add(offset);
       }
       List<LogEntry> entries = LogEntry.of(op);
       for (LogEntry e : entries == null ? List.<LogEntry>of() : entries) {
-        known.add(e.offset());
+        seen.add(e.offset());
       }
     }
+    TreeSet<Number> known = new TreeSet<>(Whole::compare);
+    known.addAll(seen);
     long examined = 0;
     for (Operation op : ops) {
       List<LogEntry> entries = LogEntry.of(op);

@@ -66,10 +66,9 @@ public record Numbered(Checker rule, Places places) implements Checker {
 
   /** The offsets that reads of a log show: the first of each row. */
   static List<@Nullable Object> shown(Operation op) {
-    List<@Nullable Object> offsets = new ArrayList<>();
-    if (op.f().equals("read") && op.output() instanceof List<?> rows) {
-      first(rows, offsets);
-    }
+    List<?> rows = op.f().equals("read") && op.output() instanceof List<?> all ? all : List.of();
+    List<@Nullable Object> offsets = new ArrayList<>(rows.size() + 1);
+    first(rows, offsets);
     return offsets;
   }
 
@@ -175,7 +174,8 @@ public record Numbered(Checker rule, Places places) implements Checker {
   }
 
   private static boolean passedOver(@Nullable Object value) {
-    return (value instanceof String || value instanceof Number)
+    return !(value instanceof Long)
+        && (value instanceof String || value instanceof Number)
         && OperationValues.whole(value) == null;
   }
 

@@ -8,6 +8,7 @@ import dev.faultline.harness.ShellCommand;
 import dev.faultline.harness.VirtualTime;
 import dev.faultline.harness.WholeFile;
 import dev.faultline.harness.judge.Judge;
+import dev.faultline.harness.judge.Judgement;
 import dev.faultline.harness.judge.Sensitivity;
 import dev.faultline.harness.plan.Artifacts;
 import dev.faultline.harness.plan.Catalog;
@@ -93,12 +94,26 @@ public final class Experiment {
 
   /** As {@link #run(RunSpec, Path, Progress)}, in another manner. */
   public static RunResult run(RunSpec spec, Path dir, Progress progress, RunOptions manner) {
+    return run(spec, dir, progress, manner, true);
+  }
+
+  /**
+   * As {@link #run(RunSpec, Path, Progress)}, for a caller that wants the verdict alone: the {@link
+   * Sensitivity} is not measured, which takes most of the time of a short simulated run.
+   */
+  public static RunResult runForVerdict(RunSpec spec, Path dir) {
+    return run(spec, dir, Progress.NONE, RunOptions.PLAIN, false);
+  }
+
+  private static RunResult run(
+      RunSpec spec, Path dir, Progress progress, RunOptions manner, boolean sensitivity) {
     SpecCheck.check(spec);
     boolean unused = RunFiles.create(dir);
     RealTimeRun stage = new RealTimeRun(spec, dir, progress, manner);
     RunSpec carriedOut = perform(stage, dir);
     progress.phase("check");
-    RunResult result = judge(carriedOut, dir, Long.MAX_VALUE, CHECK_TIME).noting(stage.notes());
+    RunResult result =
+        judge(carriedOut, dir, Long.MAX_VALUE, CHECK_TIME, sensitivity).noting(stage.notes());
     if (!isCosimulated(spec)) {
       // With processes a repetition may take as long as the run did.
       Explainer.write(result, Explainer.Limits.NOTHING);
@@ -123,7 +138,7 @@ public final class Experiment {
     } catch (IOException e) {
       throw IoErrors.about(dir, "the run cannot be recorded", e);
     }
-    RunResult result = judge(spec, dir, Long.MAX_VALUE, CHECK_TIME);
+    RunResult result = judge(spec, dir, Long.MAX_VALUE, CHECK_TIME, true);
     report(result);
     return result;
   }
@@ -180,7 +195,7 @@ public final class Experiment {
    * @throws EnvironmentException if a file is missing or malformed
    */
   public static RunResult check(Path dir, long until, Duration time) {
-    return judge(load(dir), dir, until, time);
+    return judge(load(dir), dir, until, time, true);
   }
 
   /**
@@ -218,7 +233,8 @@ public final class Experiment {
         "run", dir, "--service", (near ? here.relativize(file) : file).toString());
   }
 
-  private static RunResult judge(RunSpec spec, Path dir, long until, Duration time) {
+  private static RunResult judge(
+      RunSpec spec, Path dir, long until, Duration time, boolean sensitivity) {
     Path plain = dir.resolve(HISTORY);
     Path file = Files.exists(plain) ? plain : dir.resolve(HISTORY + ".gz");
     List<String> notes = new ArrayList<>();
@@ -234,10 +250,11 @@ public final class Experiment {
         history = History.of(List.of());
         notes.add("there is no " + HISTORY + ": the run ended before anything was recorded");
       }
+      Judgement judgement = Judge.judge(spec, history, time);
       return new RunResult(
           spec,
           history,
-          Sensitivity.of(spec, history, Judge.judge(spec, history, time)),
+          sensitivity ? Sensitivity.of(spec, history, judgement) : judgement,
           dir,
           List.copyOf(notes));
     } catch (IOException e) {

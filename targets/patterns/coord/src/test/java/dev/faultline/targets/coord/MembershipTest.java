@@ -6,7 +6,6 @@ import dev.faultline.harness.judge.Judgement;
 import dev.faultline.harness.judge.Judgement.Status;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
-import dev.faultline.harness.run.Progress;
 import dev.faultline.json.JsonView;
 import dev.faultline.spec.FaultPlan;
 import java.io.IOException;
@@ -42,7 +41,7 @@ final class MembershipTest {
             .seed(1L)
             .build();
     Judgement judgement =
-        Experiment.run(Experiment.plan(request), dir.resolve("run"), Progress.NONE).judgement();
+        Experiment.runForVerdict(Experiment.plan(request), dir.resolve("run")).judgement();
     assertThat(judgement.status()).as("%s", judgement).isEqualTo(Status.VALID);
     assertThat(judgement.faults()).hasSize(3).allMatch(fault -> fault.proven());
     assertThat(judgement.faults().get(1).receipt().toString())

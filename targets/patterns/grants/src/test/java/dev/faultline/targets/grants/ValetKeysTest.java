@@ -125,7 +125,7 @@ final class ValetKeysTest {
             .seed(1L)
             .build();
     Judgement judgement =
-        Experiment.run(Experiment.plan(request), dir.resolve("run"), Progress.NONE).judgement();
+        Experiment.runForVerdict(Experiment.plan(request), dir.resolve("run")).judgement();
     assertThat(judgement.status()).as("%s", judgement).isEqualTo(Judgement.Status.VALID);
   }
 }

@@ -6,7 +6,6 @@ import dev.faultline.checker.Verdict;
 import dev.faultline.harness.judge.Judgement;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
-import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.RunResult;
 import dev.faultline.harness.run.Trials;
 import dev.faultline.harness.search.Explorer;
@@ -102,7 +101,7 @@ final class PbftTest {
           new Fault.Byzantine(
               "f1", new Anchor.At(Duration.ofMillis(500)), Duration.ofSeconds(5), node, behavior);
       Request request = request("correct").plan(new FaultPlan(List.of(fault))).build();
-      RunResult run = Experiment.run(Experiment.plan(request), dir.resolve(node), Progress.NONE);
+      RunResult run = Experiment.runForVerdict(Experiment.plan(request), dir.resolve(node));
       assertThat(run.judgement().status()).as(node).isEqualTo(Judgement.Status.VALID);
       assertThat(
               run.history()

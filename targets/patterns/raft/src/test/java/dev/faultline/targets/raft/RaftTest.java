@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.judge.Judgement;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
-import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Trials;
 import dev.faultline.harness.search.Explorer;
 import dev.faultline.harness.search.Strategy;
@@ -91,7 +90,7 @@ final class RaftTest {
               .time(Duration.ofSeconds(6))
               .seed(seed)
               .build();
-      Experiment.run(Experiment.plan(request), dir.resolve("run" + seed), Progress.NONE)
+      Experiment.runForVerdict(Experiment.plan(request), dir.resolve("run" + seed))
           .judgement()
           .findings()
           .stream()

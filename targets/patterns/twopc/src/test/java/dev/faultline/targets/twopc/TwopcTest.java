@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.judge.Judgement;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
-import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.RunResult;
 import dev.faultline.harness.run.Trials;
 import dev.faultline.harness.search.Explorer;
@@ -98,8 +97,7 @@ final class TwopcTest {
               .time(Duration.ofSeconds(5))
               .seed(seed)
               .build();
-      RunResult run =
-          Experiment.run(Experiment.plan(request), dir.resolve("run" + seed), Progress.NONE);
+      RunResult run = Experiment.runForVerdict(Experiment.plan(request), dir.resolve("run" + seed));
       assertThat(run.judgement().status()).isEqualTo(Judgement.Status.VALID);
       assertThat(isExplained(run.history())).as("seed %d", seed).isTrue();
     }
