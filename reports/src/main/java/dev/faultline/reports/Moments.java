@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.checker.Verdict;
 import dev.faultline.checker.Witness;
+import dev.faultline.harness.Cosimulation;
 import dev.faultline.harness.Report;
 import dev.faultline.harness.judge.Judgement.FaultRecord;
 import dev.faultline.harness.judge.Judgement.Finding;
@@ -75,7 +76,8 @@ final class Moments {
       }
     }
     for (Entry.Node event : input.history().nodeEvents()) {
-      if (!event.name().equals("latency")) {
+      boolean remark = event.node().equals("harness") && event.name().equals(Cosimulation.REMARK);
+      if (!remark && !event.name().equals("latency")) {
         String facts = event.facts().isEmpty() ? "" : " " + Words.facts(event.facts());
         all.add(moment(event.time(), event.node(), "event", event.name() + facts));
       }

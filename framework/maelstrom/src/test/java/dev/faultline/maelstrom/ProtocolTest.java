@@ -122,7 +122,9 @@ final class ProtocolTest {
 
   @Test
   void aNodeMayCallAServiceBeforeItAnswersInit() throws IOException {
-    assertThat(run(unruly("asks-first")).judgement().status()).isEqualTo(Status.VALID);
+    RunResult run = run(unruly("asks-first"));
+    assertThat(run.judgement().status()).isEqualTo(Status.VALID);
+    assertThat(Cosimulation.isRepeatable(run.history())).isTrue();
     assertThat(logged("n1", "timestamp")).containsExactly("1");
   }
 

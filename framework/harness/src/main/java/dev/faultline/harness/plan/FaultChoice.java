@@ -1,5 +1,6 @@
 package dev.faultline.harness.plan;
 
+import dev.faultline.harness.Cosimulated;
 import dev.faultline.harness.CosimulatedTarget;
 import dev.faultline.harness.Deployment;
 import dev.faultline.harness.Deployment.Endpoint;
@@ -100,7 +101,7 @@ public final class FaultChoice {
         kinds.addAll(
             Profile.named(word)
                 ? profile(word, environment, borne(target, capabilities), target)
-                : possible(word, environment, capabilities));
+                : possible(word, environment, deployment, capabilities));
       }
     }
     return List.copyOf(kinds);
@@ -198,7 +199,7 @@ public final class FaultChoice {
   }
 
   private static List<String> possible(
-      String word, Environment environment, Set<String> capabilities) {
+      String word, Environment environment, Deployment deployment, Set<String> capabilities) {
     List<String> kinds;
     try {
       kinds = FaultKinds.expand(word);
@@ -208,6 +209,16 @@ public final class FaultChoice {
           "--faults: " + e.getMessage() + "; profiles: " + String.join(", ", profiles), e);
     }
     List<String> possible = kinds.stream().filter(capabilities::contains).toList();
+    if (possible.isEmpty()
+        && deployment.nodes().getFirst().launch() instanceof Cosimulated processes
+        && processes.refusals().containsKey(kinds.getFirst())) {
+      throw new EnvironmentException(
+          "--faults %s: %s; possible are: %s"
+              .formatted(
+                  word,
+                  processes.refusals().get(kinds.getFirst()),
+                  String.join(", ", capabilities)));
+    }
     if (possible.isEmpty()) {
       throw new EnvironmentException(
           "--faults %s: environment %s cannot do that on this target; it can do: %s"

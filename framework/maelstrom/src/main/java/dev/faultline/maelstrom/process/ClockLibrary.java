@@ -44,7 +44,7 @@ public final class ClockLibrary {
       return "the library that makes clocks wrong has to be compiled; install a C compiler (cc)";
     }
     return bypassesLibc(executable)
-        ? "a Go or statically linked program reads the time without the C library, so no preloaded library can change it; choose other faults"
+        ? "a Go or statically linked program reads the time without the C library, so no preloaded library can change it"
         : null;
   }
 

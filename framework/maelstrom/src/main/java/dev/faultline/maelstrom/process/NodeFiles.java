@@ -9,11 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a node over all its incarnations: its working directory, and its logs. */
 final class NodeFiles implements AutoCloseable {
   private static final int TAIL_BYTES = 4_096;
+
+  /** How the runtimes of common languages report an error that ends a program. */
+  private static final Pattern ERROR =
+      Pattern.compile(
+          "(panic|fatal error): .*|[\\w.$]*(Error|Exception)\\b.*|.* panicked at .*|.*:in .*\\([\\w:]+\\)");
 
   private final Path data;
   private final Path stderr;
@@ -75,17 +81,15 @@ final class NodeFiles implements AutoCloseable {
   }
 
   /**
-   * The line that most likely says why a process ended. Python's comes last; Go, Node.js, Rust and
-   * Java print a stack after theirs.
+   * The line that most likely says why a process ended. Python's comes last; Go, Node.js, Ruby,
+   * Rust and Java print a stack after theirs.
    *
    * @param after the size of standard error when the process began
    */
   String lastWords(long after) {
     List<String> lines = stderrTail(after, Integer.MAX_VALUE);
     return lines.reversed().stream()
-        .filter(line ->
-            line.matches(
-                "(panic|fatal error): .*|[\\w.$]*(Error|Exception)\\b.*|.* panicked at .*"))
+        .filter(ERROR.asMatchPredicate())
         .findFirst()
         .orElse(lines.isEmpty() ? "" : lines.getLast());
   }

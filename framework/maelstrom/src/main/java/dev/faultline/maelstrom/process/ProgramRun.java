@@ -124,30 +124,35 @@ public final class ProgramRun implements Cosimulation {
 
   @Override
   public void awaitStart() {
-    boolean unused =
-        await(
-            startBound(),
-            () -> {
-              nodes.values().forEach(ProgramNode::settle);
-              nodes.values().forEach(ProgramNode::poll);
-              nodes.forEach((id, node) -> {
-                String failure = node.failure();
-                if (failure != null) {
-                  throw workspace.notStarted(id, failure);
-                }
-              });
-              // Nodes that all wait for input will not answer later either.
-              return nodes.values().stream().allMatch(ProgramNode::serves)
-                  || (pacer.lockstep() && nodes.values().stream().allMatch(ProgramNode::checkIdle));
-            });
+    boolean unused = await(startBound(), this::startIsOver);
     nodes.forEach((id, node) -> {
       if (!node.serves()) {
         throw workspace.notStarted(id, node.silence());
       }
     });
-    nodes.values().forEach(ProgramNode::settle);
     begun = true;
     pacer.begin();
+  }
+
+  /** Lets each node act on its input once; whether there is nothing more to wait for. */
+  private boolean startIsOver() {
+    long written = ids;
+    nodes.forEach((id, node) -> {
+      if (pacer.lockstep()) {
+        node.settle();
+      } else {
+        node.poll();
+      }
+      String failure = node.failure();
+      if (failure != null) {
+        throw workspace.notStarted(id, failure);
+      }
+    });
+    boolean serve = nodes.values().stream().allMatch(ProgramNode::serves);
+    // Nodes that all wait for input will not answer later either.
+    return pacer.lockstep()
+        ? ids == written && (serve || nodes.values().stream().allMatch(ProgramNode::checkIdle))
+        : serve;
   }
 
   /**
