@@ -207,7 +207,7 @@
         <configuration>
           <!-- Most of these tests wait for runs in real time, and no other module is left. -->
           <forkCount>3</forkCount>
-          <!-- So that FaultsTableTest, which takes longest, begins early. -->
+          <!-- So that the longest begin early: FaultsTableTest, FileServiceTest and KnownDefectsTest. -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <!-- The Java that runs Maven: the formatter needs a newer one than Maven does. -->

@@ -32,7 +32,7 @@ class ClockMeansTest {
   }
 
   static Stream<String> timeBound() {
-    return ShownTest.broken()
+    return KnownDefectsTest.broken()
         .filter(name ->
             Experiment.plan(simulated(name).build()).plan().faults().stream()
                 .anyMatch(f -> f instanceof Fault.Clock c && !c.offset().isZero()));

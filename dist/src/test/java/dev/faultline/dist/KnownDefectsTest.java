@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every broken variant, run without a word about faults, shows what is wrong with it. */
-class ShownTest {
+class KnownDefectsTest {
   /** More with {@code -Dfaultline.shown=20}. */
   private static final int SEEDS = Integer.getInteger("faultline.shown", 3);
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/service-file.md prints, done: its server, its description and its clients. */
-class ServiceFileRunTest {
+class FileServiceTest {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+ (\\S+)\n(.*?)^```$");
 
   @TempDir private Path dir = Path.of("");
