@@ -30,6 +30,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a run does with a program that does not keep to the protocol, and with faults. */
 @EnabledOnOs(OS.LINUX)
@@ -196,6 +197,39 @@ final class ProtocolTest {
     int distinct = new TreeSet<>(arrived).size();
     assertThat(arrived).startsWith("['n0', 1]").hasSizeGreaterThan(distinct);
     assertThat(distinct).isLessThan(run.history().operations(op -> "n0".equals(op.node())).size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\"do\": \"partition\", \"isolate\": \"clients\"",
+        "\"do\": \"link\", \"source\": \"c1\", \"target\": \"n0\", \"loss\": 100",
+        "\"do\": \"kill\", \"node\": \"n0\""
+      })
+  void anEchoThatAFaultKeptFromItsNodeIsNoMistake(String fault) {
+    RunResult run =
+        run(
+            unruly("")
+                .plan(
+                    Runs.plan(
+                        "{\"id\": \"f1\", "
+                            + fault
+                            + ", \"from\": {\"at\": \"500ms\"}, \"for\": \"1s\"}")));
+    assertThat(run.history().operations()).anyMatch(op -> !op.ok());
+    assertThat(run.judgement().status()).as("%s", run.judgement()).isEqualTo(Status.VALID);
+  }
+
+  @Test
+  void aPartitionBetweenNodesExcusesNoEcho() {
+    RunResult run =
+        run(
+            unruly("ignores")
+                .plan(
+                    Runs.plan(
+                        """
+                        {"id": "f1", "do": "partition", "isolate": "n0", "from": {"at": "100ms"}, "for": "1s"}\
+                        """)));
+    assertThat(Runs.broken(run.judgement())).containsExactly("echo.same");
   }
 
   @Test

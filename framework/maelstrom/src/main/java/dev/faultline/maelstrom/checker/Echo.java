@@ -8,13 +8,14 @@ import dev.faultline.checker.objects.Rule;
 import dev.faultline.history.History;
 import dev.faultline.history.Operation;
 import dev.faultline.json.Json;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
 /**
  * Every {@code ok} answer of {@code echo} equals its request ({@code changed}). Unless a node was
- * killed or paused, every echo is ok ({@code unanswered}).
+ * killed or paused, or a fault hit the client's links, every echo is ok ({@code unanswered}).
  */
 public final class Echo {
   public static final Property PROPERTY =
@@ -33,6 +34,17 @@ public final class Echo {
     return op.ok() && op.f().equals("echo");
   }
 
+  private static boolean isExcused(Operation op, History history) {
+    return history.faults().stream()
+        .anyMatch(fault ->
+            Set.of("kill", "pause").contains(fault.kind())
+                || (fault.value().get("links") instanceof List<?> links
+                    && links.stream()
+                        .anyMatch(link ->
+                            Arrays.asList(String.valueOf(link).split("→", -1))
+                                .contains(op.client()))));
+  }
+
   private static Verdict check(History history) {
     List<Operation> echoes = history.operations(Echo::isEcho);
     for (Operation op : echoes) {
@@ -45,10 +57,9 @@ public final class Echo {
             OperationValues.step(op, "not what was sent"));
       }
     }
-    boolean excused =
-        history.faults().stream().anyMatch(fault -> Set.of("kill", "pause").contains(fault.kind()));
-    List<Operation> missing = history.operations(op -> !op.ok() && op.error() != null);
-    if (!excused && !missing.isEmpty()) {
+    List<Operation> missing =
+        history.operations(op -> !op.ok() && op.error() != null && !isExcused(op, history));
+    if (!missing.isEmpty()) {
       Operation op = missing.getFirst();
       return Rule.broken(
           "unanswered",
