@@ -3,7 +3,6 @@
 
 import json
 import os
-import signal
 import subprocess
 import sys
 import time
@@ -11,7 +10,6 @@ import time
 mode = sys.argv[1]
 me = ""
 requests = 0
-last = time.monotonic()
 
 
 def send(dest, body):
@@ -23,19 +21,10 @@ def log(text):
     print(text, file=sys.stderr, flush=True)
 
 
-def tick(number, frame):
-    global last
-    log(f"gap {time.monotonic() - last:.3f}")
-    last = time.monotonic()
-
-
 if mode == "exits":
     sys.exit("no module named <missing>")
 if mode in ("forks", "crashes"):
     log(f"child {subprocess.Popen(['tail', '-f', '/dev/null']).pid}")
-if mode == "ticks":
-    signal.signal(signal.SIGALRM, tick)
-    signal.setitimer(signal.ITIMER_REAL, 0.02, 0.02)
 log(f"pid {os.getpid()}")
 for line in sys.stdin:
     message = json.loads(line)

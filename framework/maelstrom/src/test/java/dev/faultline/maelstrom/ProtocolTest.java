@@ -9,20 +9,24 @@ import dev.faultline.harness.judge.Judgement.Status;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.reaper.Processes;
 import dev.faultline.harness.run.Experiment;
+import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.RunResult;
+import dev.faultline.history.Entry;
 import dev.faultline.history.Operation;
 import dev.faultline.json.Json;
 import dev.faultline.maelstrom.process.ClockLibrary;
 import dev.faultline.spec.FaultPlan;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -54,6 +58,15 @@ final class ProtocolTest {
         .filter(line -> line.startsWith(word + " "))
         .map(line -> line.substring(word.length() + 1))
         .toList();
+  }
+
+  /** The ids of a node's processes and of their children, over all its starts. */
+  private List<String> processes(String node) {
+    try {
+      return Stream.concat(logged(node, "pid").stream(), logged(node, "child").stream()).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void isGone(String pid) throws InterruptedException {
@@ -161,24 +174,36 @@ final class ProtocolTest {
                         """)));
     assertThat(run.judgement().status()).as("%s", run.judgement()).isEqualTo(Status.VALID);
     assertThat(logged("n0", "start")).containsExactly("1", "2");
-    List<String> processes = new ArrayList<>(logged("n0", "pid"));
-    processes.addAll(logged("n0", "child"));
-    assertThat(processes).hasSize(4).allSatisfy(ProtocolTest::isGone);
+    assertThat(processes("n0")).hasSize(4).allSatisfy(ProtocolTest::isGone);
   }
 
   @Test
-  void aPauseStopsTheTimersOfTheProcess() throws IOException {
+  void aPauseStopsAllProcessesOfANode() {
+    Map<Entry.Phase, List<Boolean>> stopped = new TreeMap<>();
+    Progress watch =
+        new Progress() {
+          @Override
+          public void entry(Entry entry) {
+            if (entry instanceof Entry.Fault fault) {
+              stopped.put(
+                  fault.phase(),
+                  processes("n0").stream()
+                      .map(pid -> Processes.state(Long.parseLong(pid)) == 'T')
+                      .toList());
+            }
+          }
+        };
+    FaultPlan pause =
+        Runs.plan(
+            """
+            {"id": "f1", "do": "pause", "node": "n0", "from": {"at": "500ms"}, "for": "1s"}\
+            """);
     RunResult run =
-        run(
-            Runs.of(UNRULY, "echo", "ticks", Map.of("time", "real"))
-                .rate(20)
-                .plan(
-                    Runs.plan(
-                        """
-                        {"id": "f1", "do": "pause", "node": "n0", "from": {"at": "400ms"}, "for": "1500ms"}\
-                        """)));
+        Experiment.run(
+            Experiment.plan(unruly("forks").plan(pause).build()), dir.resolve("run"), watch);
     assertThat(run.judgement().status()).as("%s", run.judgement()).isEqualTo(Status.VALID);
-    assertThat(logged("n0", "gap")).anyMatch(seconds -> Double.parseDouble(seconds) > 0.7);
+    assertThat(stopped.get(Entry.Phase.EFFECT)).containsExactly(true, true);
+    assertThat(stopped.get(Entry.Phase.END)).containsExactly(false, false);
   }
 
   @Test
