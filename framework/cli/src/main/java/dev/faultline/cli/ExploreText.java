@@ -62,7 +62,7 @@ final class ExploreText {
       String replay = ShellCommand.faultline("replay", s.replay());
       out.append(new Results(root, false).text(s.run(), replay));
     }
-    for (Findings.AsItWas kept : findings.asTheyWere()) {
+    for (Findings.NotShrunk kept : findings.notShrunk()) {
       out.append(
           "%n%s: after %,d schedules, %,d times; not shrunk, since the run cannot be repeated%n"
               .formatted(kept.found().cause(), kept.found().index() + 1, kept.found().times()));
@@ -88,10 +88,10 @@ final class ExploreText {
       shrunk.add(one);
     }
     map.put("shrunk", shrunk);
-    if (!findings.asTheyWere().isEmpty()) {
+    if (!findings.notShrunk().isEmpty()) {
       map.put(
           "notShrunk",
-          findings.asTheyWere().stream().map(kept -> kept.run().dir().toString()).toList());
+          findings.notShrunk().stream().map(kept -> kept.run().dir().toString()).toList());
     }
     map.putAll(summary.toJson());
     return map;

@@ -32,10 +32,10 @@ final class Findings {
 
   private final Trials trials;
   private final List<Small> small = new ArrayList<>();
-  private final List<AsItWas> asTheyWere = new ArrayList<>();
+  private final List<NotShrunk> notShrunk = new ArrayList<>();
 
   /** A finding among real processes that does not come again, with the run that had it. */
-  record AsItWas(Found found, RunResult run) {}
+  record NotShrunk(Found found, RunResult run) {}
 
   /**
    * A finding made small, and the run directory that shows it.
@@ -67,13 +67,13 @@ final class Findings {
       } else {
         Path dir = RunDirectories.fresh(failure.spec().id());
         RunSpec named = failure.spec().withId(String.valueOf(dir.getFileName()));
-        asTheyWere.add(new AsItWas(found, Experiment.store(named, failure.history(), dir)));
+        notShrunk.add(new NotShrunk(found, Experiment.store(named, failure.history(), dir)));
       }
     }
   }
 
-  List<AsItWas> asTheyWere() {
-    return asTheyWere;
+  List<NotShrunk> notShrunk() {
+    return notShrunk;
   }
 
   List<Small> small() {

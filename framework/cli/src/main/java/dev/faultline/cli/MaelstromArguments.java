@@ -1,9 +1,11 @@
 package dev.faultline.cli;
 
 import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.plan.Catalog;
 import dev.faultline.json.Json;
 import dev.faultline.maelstrom.MaelstromTarget;
 import dev.faultline.maelstrom.process.Program;
+import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import java.io.File;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,20 +51,18 @@ final class MaelstromArguments {
       The options of every target work too:
       """;
 
-  /**
-   * Options of target or workload that have the same name there, by the workloads that have them.
-   */
-  private static final Map<String, List<String>> SAME =
-      Map.of(
-          "latency", MaelstromTarget.WORKLOADS,
-          "latency-dist", MaelstromTarget.WORKLOADS,
-          "nemesis-interval", MaelstromTarget.WORKLOADS,
-          "availability", MaelstromTarget.WORKLOADS,
-          "topology", List.of("broadcast"),
-          "key-count", List.of("lin-kv", "kafka", "txn-rw-register", "txn-list-append"),
-          "max-writes-per-key", List.of("kafka", "txn-rw-register", "txn-list-append"),
-          "max-txn-length", List.of("txn-rw-register", "txn-list-append"),
-          "consistency-models", List.of("txn-rw-register", "txn-list-append"));
+  /** Maelstrom's options that the target, or some of its workloads, have under the same name. */
+  private static final Set<String> SAME =
+      Set.of(
+          "latency",
+          "latency-dist",
+          "nemesis-interval",
+          "availability",
+          "topology",
+          "key-count",
+          "max-writes-per-key",
+          "max-txn-length",
+          "consistency-models");
 
   private static final Map<String, String> SYNONYMS =
       Map.of("-w", "--workload", "--node-count", "--nodes", "--nemesis", "--faults");
@@ -110,7 +110,7 @@ final class MaelstromArguments {
         arguments.addAll(rest);
         rest.clear();
       } else if (WITH_VALUE.contains(name)
-          || (name.startsWith("--") && SAME.containsKey(name.substring(2)))) {
+          || (name.startsWith("--") && SAME.contains(name.substring(2)))) {
         String value = parts.length == 2 ? parts[1] : rest.poll();
         if (value == null) {
           throw new EnvironmentException(
@@ -192,7 +192,7 @@ final class MaelstromArguments {
         case "--faults", "--test-count" -> {}
         default -> {
           // Maelstrom takes every option with every workload.
-          if (SAME.getOrDefault(name.substring(2), List.of()).contains(workload)) {
+          if (hasOption(workload, name.substring(2))) {
             line.addAll(List.of("-o", name.substring(2) + "=" + value));
           }
         }
@@ -211,6 +211,13 @@ final class MaelstromArguments {
                   + Json.write(arguments.stream().map(MaelstromArguments::fromAnywhere).toList())));
     }
     return line;
+  }
+
+  private static boolean hasOption(String workload, String name) {
+    return Stream.concat(
+            Catalog.target(MaelstromTarget.ID).options().stream(),
+            Catalog.workload(MaelstromWorkload.PREFIX + workload).options().stream())
+        .anyMatch(option -> option.name().equals(name));
   }
 
   /** Maelstrom lets a single node be partitioned, to no effect. */

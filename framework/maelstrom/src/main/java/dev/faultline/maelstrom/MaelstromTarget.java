@@ -155,10 +155,12 @@ public final class MaelstromTarget implements CosimulatedTarget {
     Set<String> possible = new TreeSet<>(FAULTS);
     Map<String, String> refusals = new TreeMap<>();
     for (String kind : FaultKinds.all()) {
-      if (FaultKinds.covers("clock", kind) && noClocks == null) {
-        possible.add(kind);
-      } else if (FaultKinds.covers("clock", kind) && noClocks != null) {
-        refusals.put(kind, noClocks);
+      if (FaultKinds.covers("clock", kind)) {
+        if (noClocks == null) {
+          possible.add(kind);
+        } else {
+          refusals.put(kind, noClocks);
+        }
       } else if (!possible.contains(kind)) {
         refusals.put(
             kind, "a Maelstrom program has no connections, and no disk that can be reached");

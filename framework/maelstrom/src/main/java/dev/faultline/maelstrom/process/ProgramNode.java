@@ -351,10 +351,9 @@ final class ProgramNode implements Node {
 
   /** Stops or continues its processes. */
   void pause(boolean frozen) throws InterruptedException {
-    if (frozen
-        && !ProgramRun.await(Duration.ofMillis(50), () -> !run.pacer().lockstep() || checkIdle())) {
-      // It has a timer, so the pause has to last as long in real time.
-      idle = false;
+    if (frozen && run.pacer().lockstep()) {
+      // A stopped process does not show its timers. Unless it has none, the pause takes real time.
+      boolean unused = ProgramRun.await(Duration.ofMillis(50), this::checkIdle);
     }
     for (ProcessHandle member : processes()) {
       try {
