@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * 1.5s}.
  */
 public final class Durations {
-  private static final Pattern FORM = Pattern.compile("([+-]?\\d+(?:\\.\\d+)?)(ns|us|ms|s|m)");
+  private static final Pattern FORM = Pattern.compile("([+-]?\\d+(?:\\.\\d+)?)(ns|us|ms|s|m|h)");
 
   private Durations() {}
 
@@ -31,6 +31,7 @@ public final class Durations {
           case "us" -> 1_000L;
           case "ms" -> 1_000_000L;
           case "s" -> 1_000_000_000L;
+          case "h" -> 3_600_000_000_000L;
           default -> 60_000_000_000L;
         };
     try {
