@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.faultline.harness.campaign.Shard;
 import dev.faultline.harness.judge.Judgement.Status;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Trials;
@@ -102,8 +103,7 @@ class CampaignTest {
     Trials trials = trials(target);
     List<String> kinds = faults != null && faults.isEmpty() ? List.of() : trials.kinds(faults);
     Campaign campaign = new Campaign(trials, kinds, Strategy.BEST, 5, workers, shard, shards);
-    campaign.run(SCHEDULES, () -> false);
-    return campaign.summary();
+    return campaign.run(0, new Shard(shard + 1, shards).size(SCHEDULES), () -> false);
   }
 
   private static Trials trials(String target) {

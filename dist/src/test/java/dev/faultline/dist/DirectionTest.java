@@ -162,6 +162,7 @@ class DirectionTest {
 
   private static final String[] MANY_RUNS = {
     ROOT + ".harness.search..",
+    ROOT + ".harness.campaign..",
     ROOT + ".harness.matrix..",
     ROOT + ".harness.gate..",
     ROOT + ".harness.crash.."

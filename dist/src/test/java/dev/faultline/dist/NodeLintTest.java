@@ -65,6 +65,8 @@ class NodeLintTest {
     List<JavaClass> roots =
         all.stream()
             .filter(c -> !c.getPackageName().equals("dev.faultline.dist"))
+            // Its checker waits for a cluster, and judges only files.
+            .filter(c -> !c.getPackageName().equals("dev.faultline.harness.engine"))
             .filter(c ->
                 c.isAssignableTo(Workload.class)
                     || c.isAssignableTo(Client.Codec.class)

@@ -23,8 +23,10 @@ final class FileJudge {
   private static final Set<String> UNTIMED = Set.of("causal", "sequential");
 
   private final Supplier<Budget> budget;
+  private final ImportedCheck.CheckerSource checkers;
 
-  FileJudge(Supplier<Budget> budget) {
+  FileJudge(Supplier<Budget> budget, ImportedCheck.CheckerSource checkers) {
+    this.checkers = checkers;
     this.budget = budget;
   }
 
@@ -122,7 +124,7 @@ final class FileJudge {
       String property,
       Map<String, @Nullable Object> params,
       @Nullable String note) {
-    Verdict verdict = Checkers.create(property, params).check(history, budget.get());
+    Verdict verdict = checkers.create(property, params).check(history, budget.get());
     return new Judged(history, property, params, verdict, note);
   }
 

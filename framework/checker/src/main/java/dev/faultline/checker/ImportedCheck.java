@@ -83,15 +83,30 @@ public record ImportedCheck(
       @Nullable String property,
       Map<String, ? extends @Nullable Object> params,
       Supplier<Budget> budget) {
+    return of(imported, property, params, budget, Checkers::create);
+  }
+
+  /** Makes the checker of a property, as {@link Checkers#create} does. */
+  public interface CheckerSource {
+    Checker create(String property, Map<String, @Nullable Object> params);
+  }
+
+  /** The same with other checkers for all properties but isolation, such as distributed ones. */
+  public static ImportedCheck of(
+      Imported imported,
+      @Nullable String property,
+      Map<String, ? extends @Nullable Object> params,
+      Supplier<Budget> budget,
+      CheckerSource checkers) {
     Choices choices = Choices.of(params);
     Map<String, @Nullable Object> others = Choices.others(params);
     Imported read = choices.on(imported);
-    ImportedCheck one = new FileCheck(read, budget).by(property, others);
+    ImportedCheck one = new FileCheck(read, budget, checkers).by(property, others);
     if (!read.meaning().keysUnclear()) {
       return one;
     }
     ImportedCheck many =
-        new FileCheck(choices.keyed(true).on(imported), budget).by(property, others);
+        new FileCheck(choices.keyed(true).on(imported), budget, checkers).by(property, others);
     if (many.verdict.getClass().equals(one.verdict.getClass())) {
       return one;
     }
@@ -126,11 +141,11 @@ public record ImportedCheck(
     private final FileJudge judge;
     private final Supplier<Budget> budget;
 
-    FileCheck(Imported read, Supplier<Budget> budget) {
+    FileCheck(Imported read, Supplier<Budget> budget, CheckerSource checkers) {
       this.read = read;
       this.meaning = read.meaning();
       this.budget = budget;
-      this.judge = new FileJudge(budget);
+      this.judge = new FileJudge(budget, checkers);
     }
 
     ImportedCheck by(@Nullable String named, Map<String, @Nullable Object> params) {

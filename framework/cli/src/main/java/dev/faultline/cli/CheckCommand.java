@@ -1,24 +1,24 @@
 package dev.faultline.cli;
 
-import dev.faultline.checker.Budget;
+import dev.faultline.checker.Checkers;
+import dev.faultline.checker.ImportedCheck;
 import dev.faultline.checker.isolation.IsolationLevel;
 import dev.faultline.harness.EnvironmentException;
-import dev.faultline.harness.judge.Judgement;
+import dev.faultline.harness.engine.Engine;
+import dev.faultline.harness.engine.ShardedChecker;
 import dev.faultline.harness.run.Experiment;
-import dev.faultline.harness.run.RunResult;
 import dev.faultline.history.formats.Format;
 import dev.faultline.history.formats.Meaning;
-import dev.faultline.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
           + "Its model, the kind of object that it is about, is guessed unless --model "
           + "names one. Folders are searched for histories. A run directory, or the "
           + "history.jsonl in one, is judged by the properties in its run.json.%n",
+      "With --on, files are judged in Spark's tasks, and a single history is split by key.%n",
       "Every file gets its own verdict. The exit code is the worst of them: 1 "
           + "(invalid), else 3 (could not be judged), else 2 (unknown), else 0 (valid).%n"
     },
@@ -70,6 +71,7 @@ final class CheckCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE|FOLDER|RUNDIR",
+      converter = Location.class,
       description = "Histories, folders with histories, or run directories.")
   private List<Path> paths = List.of();
 
@@ -136,7 +138,7 @@ final class CheckCommand implements Callable<Integer> {
       paramLabel = "SIZE",
       converter = Values.Bytes.class,
       description = "Memory limit for a check, such as 512m. Default: a quarter of the Java heap.")
-  private long memory = Runtime.getRuntime().maxMemory() / 4;
+  private long memory;
 
   @Option(
       names = "--threads",
@@ -165,6 +167,8 @@ final class CheckCommand implements Callable<Integer> {
       description = "Write the report of a single history to this file, as a page in HTML.")
   private @Nullable Path report;
 
+  @Mixin private SparkOptions spark = new SparkOptions();
+
   @Option(names = "--json", description = "Print the verdicts as JSON.")
   private boolean json;
 
@@ -181,65 +185,70 @@ final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Asked asked = asked();
-    List<Map<String, @Nullable Object>> all = new ArrayList<>();
-    int worst = 0;
-    String gap = "";
+    CheckSettings asked = asked();
     HistoryPaths found =
         new HistoryPaths(
-            isolation == null ? properties : List.of(Meaning.ISOLATION), asked.format());
+            isolation == null ? properties : List.of(Meaning.ISOLATION),
+            asked.format(),
+            spark.isOn(root));
     List<HistoryPaths.Item> items = found.items(paths);
-    if (report != null && (items.size() != 1 || items.get(0).kind() != HistoryPaths.Kind.HISTORY)) {
+    boolean single = items.size() == 1 && items.get(0).kind() == HistoryPaths.Kind.HISTORY;
+    if (report != null && !single) {
       throw usage(
           "--report %s: want a single history file; a run directory has its report.html"
               .formatted(report));
     }
-    for (HistoryPaths.Item item : items) {
-      Checked checked = check(item, asked);
-      worst = worse(worst, checked.exitCode());
-      all.add(checked.data());
-      if (!json && !checked.text().isEmpty()) {
-        boolean line = checked.text().indexOf('\n') == checked.text().length() - 1;
-        String title = line || items.size() == 1 ? "" : TerminalText.path(item.path()) + "\n";
-        root.terminal().out().print((line ? "" : gap) + title + checked.text());
-        root.terminal().out().flush();
-        gap = "\n";
+    CheckOutput output = new CheckOutput(root, json, items.size() == 1);
+    Results.Screen screen = Results.Screen.of(root);
+    try (Engine engine = spark.start(root)) {
+      if (engine == null || single) {
+        ImportedCheck.CheckerSource checkers =
+            engine == null ? Checkers::create : new ShardedChecker.Source(engine, budget, memory);
+        PathCheck check = new PathCheck(asked, screen, checkers);
+        items.forEach(item -> output.add(item.path(), check.check(item)));
+      } else {
+        inTasks(engine, CheckTask.of(asked, screen, items, engine.slots()), items, found, output);
       }
     }
-    if (json) {
-      Map<String, @Nullable Object> map = new LinkedHashMap<>();
-      map.put("exitCode", worst);
-      map.put("results", all);
-      root.terminal().out().print(Json.pretty(map));
-    }
+    int exit = output.end();
     found.passedOver().forEach(note -> root.terminal().error(TerminalText.text(note)));
-    return worst;
+    return exit;
   }
 
-  /** What was asked for, of histories that are judged by themselves. */
-  record Asked(
-      @Nullable Format format,
-      @Nullable String model,
-      @Nullable IsolationLevel isolation,
-      Map<String, String> params,
-      long until,
-      Duration time,
-      long memory,
-      int threads,
-      boolean verify,
-      boolean explain,
-      @Nullable Path report) {
-    /** Budgets of checks that share the time of one file. */
-    Supplier<Budget> budgets() {
-      long end = System.nanoTime() + time.toNanos();
-      return () -> {
-        long left = Math.max(1, end - System.nanoTime());
-        return new Budget(Duration.ofNanos(left), memory, threads);
-      };
+  private void inTasks(
+      Engine engine,
+      List<CheckTask> tasks,
+      List<HistoryPaths.Item> items,
+      HistoryPaths found,
+      CheckOutput output) {
+    ListIterator<HistoryPaths.Item> next = items.listIterator();
+    try (ProgressLine progress = new ProgressLine(root)) {
+      engine.inOrder(
+          tasks,
+          results -> {
+            progress.clear();
+            for (CheckTask.Result result : results) {
+              Path path = next.next().path().toAbsolutePath();
+              if (result.history()) {
+                output.add(path, result.checked());
+              } else {
+                found.passOver(path);
+              }
+            }
+            int done = next.nextIndex();
+            progress.update(
+                done,
+                remaining ->
+                    "%,d of %,d files  %s"
+                        .formatted(
+                            done,
+                            items.size(),
+                            ProgressLine.about(remaining.seconds(items.size() - done))));
+          });
     }
   }
 
-  private Asked asked() {
+  private CheckSettings asked() {
     if (until < 0) {
       throw usage("--until " + until + ": want 0 or more");
     }
@@ -257,70 +266,20 @@ final class CheckCommand implements Callable<Integer> {
           "--isolation says what to judge by, and %s too; give one of them"
               .formatted(model != null ? "--model" : "--property"));
     }
-    IsolationLevel level = isolation == null ? null : IsolationLevel.of(isolation);
-    Format known = format == null ? null : Format.of(format);
-    return new Asked(
-        known, model, level, params, until, budget, memory, threads, verify, explain, report);
-  }
-
-  /** What became of one path. */
-  record Checked(int exitCode, String text, Map<String, @Nullable Object> data) {}
-
-  private Checked check(HistoryPaths.Item item, Asked asked) {
-    Path path = item.path();
-    try {
-      return switch (item.kind()) {
-        case RUN -> run(path);
-        case HISTORY ->
-            properties.isEmpty()
-                ? new HistoryCheck(path, asked).check()
-                : new FileCheck(path, properties, asked).check();
-        case MISSING ->
-            throw new EnvironmentException(path + ": there is no such file or directory");
-        case PIPE ->
-            throw new EnvironmentException(
-                path + ": a pipe or device, want a file; write what comes out of it to one");
-        case NOTHING ->
-            throw new EnvironmentException(
-                path + ": no history is in this folder; name a file to see why it is none");
-        case MISUSED ->
-            throw new EnvironmentException(
-                "%s: %s judges a history file; name the file in this directory"
-                    .formatted(path, isolation == null ? "--property" : "--isolation"));
-      };
-    } catch (RuntimeException e) {
-      return trouble(path, e);
-    }
-  }
-
-  private Checked run(Path path) {
-    if (Experiment.diedBeforePlan(path)) {
-      return nothingYet(path);
-    }
-    RunResult result = Experiment.check(path, until, budget);
-    return new Checked(
-        result.judgement().status().exitCode(),
-        json ? "" : new Results(root, false).text(result),
-        json ? Results.data(result) : Map.of());
-  }
-
-  private static Checked nothingYet(Path run) {
-    String why = "the run ended before its plan was written; nothing had been started";
-    Map<String, @Nullable Object> map = new LinkedHashMap<>();
-    map.put("dir", run.toString());
-    map.put("status", Judgement.Status.VOID.toString());
-    map.put("reasons", List.of(why));
-    String text = "%s  %s%n  %s%n".formatted(Judgement.Status.VOID, run, why);
-    return new Checked(Judgement.Status.VOID.exitCode(), text, map);
-  }
-
-  private Checked trouble(Path path, RuntimeException error) {
-    int code = ErrorPrinter.tell(root.terminal(), root.verbose(), error);
-    Map<String, @Nullable Object> map = new LinkedHashMap<>();
-    map.put("path", path.toString());
-    map.put("exitCode", code);
-    map.put("error", ErrorPrinter.line(error, true));
-    return new Checked(code, "", map);
+    return new CheckSettings(
+        format == null ? null : Format.of(format),
+        model,
+        isolation == null ? null : IsolationLevel.of(isolation).id(),
+        List.copyOf(properties),
+        params,
+        until,
+        budget,
+        memory,
+        threads,
+        verify,
+        explain,
+        json,
+        report == null ? null : report.toString());
   }
 
   /** The worse of two exit codes: 1 over 3 over 2 over 0. */

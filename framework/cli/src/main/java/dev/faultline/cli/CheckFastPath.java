@@ -35,8 +35,8 @@ final class CheckFastPath {
     }
   }
 
-  /** Neither an option nor a file of arguments. */
+  /** No option, no file of arguments and no URL. */
   private static boolean isValue(String word) {
-    return !word.startsWith("-") && !word.startsWith("@");
+    return !word.startsWith("-") && !word.startsWith("@") && !word.contains("://");
   }
 }

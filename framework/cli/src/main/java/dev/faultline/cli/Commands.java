@@ -27,6 +27,7 @@ final class Commands implements CommandLine.IFactory {
           entry(ShrinkCommand.class, ShrinkCommand::new),
           entry(ExplainCommand.class, ExplainCommand::new),
           entry(GateCommand.class, GateCommand::new),
+          entry(Location.class, Location::new),
           entry(MergeCommand.class, MergeCommand::new),
           entry(BenchSearchCommand.class, BenchSearchCommand::new),
           entry(BenchSimCommand.class, BenchSimCommand::new),

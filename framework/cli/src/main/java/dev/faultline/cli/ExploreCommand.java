@@ -1,25 +1,25 @@
 package dev.faultline.cli;
 
 import dev.faultline.harness.EnvironmentException;
-import dev.faultline.harness.plan.Request;
+import dev.faultline.harness.ShellCommand;
+import dev.faultline.harness.campaign.CampaignPlan;
+import dev.faultline.harness.campaign.CampaignRunner;
+import dev.faultline.harness.campaign.CampaignState;
+import dev.faultline.harness.campaign.CampaignStore;
+import dev.faultline.harness.campaign.Shard;
+import dev.faultline.harness.engine.Engine;
 import dev.faultline.harness.run.Trials;
-import dev.faultline.harness.search.Campaign;
-import dev.faultline.harness.search.SearchProgress;
-import dev.faultline.harness.search.Strategy;
+import dev.faultline.harness.search.Cause;
 import dev.faultline.harness.search.Summary;
-import dev.faultline.json.Durations;
 import dev.faultline.json.Json;
-import java.io.PrintStream;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code faultline explore}: many seeded schedules in virtual time, findings made small. */
 @Command(
@@ -33,95 +33,13 @@ import picocli.CommandLine.Parameters;
     },
     footer = "%nExit codes: 0 nothing was found, 1 a property is broken, 3 could not run.")
 final class ExploreCommand implements Callable<Integer> {
-  private static final Duration REAL_TIME = Duration.ofSeconds(60);
-  private static final long NEWS_EVERY_NANOS = 1_000_000_000L;
+  /** Stands in {@code --shard} for the pod's number in an Indexed Job of Kubernetes. */
+  private static final String INDEX = "index/";
 
   private final Root root;
 
-  @Parameters(
-      index = "0",
-      paramLabel = "TARGET[:VARIANT]",
-      description = "What to test; see: faultline list targets.")
-  private String what = "";
-
-  @Option(
-      names = "--workload",
-      paramLabel = "ID",
-      description =
-          "What the clients do; see: faultline list workloads. Default: what suits the "
-              + "target.")
-  private @Nullable String workload;
-
-  @Option(
-      names = "--faults",
-      paramLabel = "KIND",
-      description =
-          "Kinds of faults to choose from, separated by commas; or a profile, such as "
-              + "standard; or none. See: faultline list faults. Default: all that the target "
-              + "claims to withstand.")
-  private @Nullable List<String> faults;
-
-  @Option(
-      names = "--expect",
-      paramLabel = "PROPERTY",
-      description =
-          "A property that must hold although the target does not claim it; 'all' for "
-              + "every property that the workload judges.")
-  private List<String> expects = List.of();
-
-  @Option(
-      names = "-o",
-      paramLabel = "KEY=VALUE",
-      description =
-          "An option of the target or the workload; 'faultline list TARGET' shows them "
-              + "with their defaults.")
-  private Map<String, String> options = new LinkedHashMap<>();
-
-  @Option(names = "--time", paramLabel = "TIME", description = "How long to search. Default: 60s.")
-  private @Nullable Duration time;
-
-  @Option(
-      names = "--schedules",
-      paramLabel = "N",
-      description = "Search this number of schedules, however long it takes, instead of --time.")
-  private @Nullable Long schedules;
-
-  @Option(
-      names = "--length",
-      paramLabel = "TIME",
-      description = "Virtual time that each schedule takes. Default: what suits the target.")
-  private @Nullable Duration length;
-
-  @Option(
-      names = "--nodes",
-      paramLabel = "N",
-      description = "Number of nodes. Default: the target's own.")
-  private int nodes;
-
-  @Option(
-      names = "--concurrency",
-      paramLabel = "N",
-      description = "Number of clients. Default: the workload's own.")
-  private int concurrency;
-
-  @Option(
-      names = "--rate",
-      paramLabel = "N",
-      description =
-          "Operations a second of virtual time, of all clients together. Default: the "
-              + "workload's own.")
-  private double rate;
-
-  @Option(
-      names = "--strategy",
-      paramLabel = "NAME",
-      description =
-          "How faults are combined: best, mix, swarm, anchored, templates or pct. "
-              + "Default: best.")
-  private Strategy strategy = Strategy.BEST;
-
-  @Option(names = "--seed", paramLabel = "N", description = "Seed of the whole search. Default: 1.")
-  private long seed = 1;
+  @Mixin private SearchOptions search = new SearchOptions();
+  @Mixin private LimitOptions limits = new LimitOptions();
 
   @Option(names = "--workers", paramLabel = "N", description = "Number of threads. Default: 1.")
   private int workers = 1;
@@ -131,8 +49,33 @@ final class ExploreCommand implements Callable<Integer> {
       paramLabel = "I/N",
       description =
           "Search only part I of N, such as 1/4, so that N machines can share a search; "
-              + "'faultline merge' adds up their results. Default: 1/1.")
+              + "'faultline merge' adds up their results. With index/N, the part is "
+              + "$JOB_COMPLETION_INDEX + 1. Default: 1/1.")
   private String shard = "1/1";
+
+  @Mixin private SparkOptions spark = new SparkOptions();
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      converter = Location.class,
+      description =
+          "Keep the state and the findings of the search in this directory. The same command "
+              + "then goes on where it ended or was killed, and limits count all its starts.")
+  private @Nullable Path out;
+
+  @Option(
+      names = "--bank",
+      paramLabel = "DIR",
+      converter = Location.class,
+      description =
+          "Copy the replay file of each finding to this folder, for 'faultline replay DIR'.")
+  private @Nullable Path bank;
+
+  @Option(
+      names = "--exit-zero",
+      description = "End with code 0 after findings too, for systems that repeat a failed job.")
+  private boolean exitZero;
 
   @Option(names = "--json", description = "Print the summary as JSON.")
   private boolean json;
@@ -143,98 +86,91 @@ final class ExploreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Request request =
-        Request.builder(what)
-            .workload(workload)
-            .environment("sim")
-            .faults(List.of())
-            .expects(expects)
-            .options(options)
-            .time(length)
-            .seed(seed)
-            .nodes(nodes)
-            .concurrency(concurrency)
-            .rate(rate)
-            .build();
-    Shard part = Shard.parse("--shard", shard);
-    if (workers < 1) {
-      throw new EnvironmentException("--workers " + workers + ": give at least 1");
+    Shard part = shard();
+    boolean onSpark = spark.isOn(root);
+    if (onSpark && workers > 1) {
+      throw new EnvironmentException(
+          "--workers %d: Spark decides that; leave it out, or write --on 'local[%d]'"
+              .formatted(workers, workers));
     }
-    Trials trials = Trials.ofOwnLength(request);
-    List<String> kinds = trials.kinds(faults);
-    Campaign campaign =
-        new Campaign(trials, kinds, strategy, seed, workers, part.part() - 1, part.of());
-    try (Interruption interruption =
-        Interruption.polled(root.terminal(), "shrinking and saving what was found so far")) {
-      long start = System.nanoTime();
-      search(campaign, start, interruption);
-      int exit = report(trials, kinds, campaign, (System.nanoTime() - start) / 1e9);
-      return interruption.requested() ? Interruption.EXIT : exit;
+    CampaignPlan plan =
+        onSpark || out != null ? search.repeatablePlan(onSpark ? "--on" : "--out") : search.plan();
+    CampaignStore store = out == null ? null : new CampaignStore(out, plan);
+    CampaignState state = store == null ? new CampaignState(plan, part) : store.load(part);
+    FindingStore kept = new FindingStore(out, bank);
+    if (state.summary().schedules() > 0) {
+      note("going on after %,d schedules".formatted(state.summary().schedules()));
+    }
+    // Each shard would shrink the same causes; 'merge' does it once.
+    boolean shrinks = out == null || part.of() == 1;
+    String next = shrinks ? "shrinking and saving what was found so far" : "saving the state";
+    try (Interruption interruption = Interruption.polled(root.terminal(), next)) {
+      Map<Cause, Trials.Trial> failures = search(state, store, interruption);
+      Trials trials = Trials.of(plan.base());
+      report(
+          state,
+          trials,
+          new Findings(trials, shrinks ? state.summary() : Summary.empty(), failures, kept));
+      if (out != null && !shrinks) {
+        note("when all shards have ended: " + ShellCommand.faultline("merge", out));
+      }
+      if (interruption.requested()) {
+        return Interruption.EXIT;
+      }
+      return exitZero || state.summary().findings().isEmpty() ? 0 : 1;
     }
   }
 
-  private int report(Trials trials, List<String> kinds, Campaign campaign, double seconds) {
-    Summary summary = campaign.summary();
-    Findings findings = new Findings(trials, summary, campaign.firstFailures());
-    ExploreText text = new ExploreText(root, trials.goals());
-    if (root.terminal().errIsTerminal() && !root.quiet()) {
-      root.terminal().err().println();
+  private Shard shard() {
+    if (!shard.startsWith(INDEX)) {
+      return Shard.parse("--shard", shard);
     }
+    String index = System.getenv("JOB_COMPLETION_INDEX");
+    if (index == null || !index.matches("\\d{1,6}")) {
+      throw new EnvironmentException(
+          "--shard %s: JOB_COMPLETION_INDEX is %s; set it to a number from 0, as an Indexed Job does"
+              .formatted(shard, index == null ? "not set" : "'" + index + "'"));
+    }
+    return Shard.parse(
+        "--shard with JOB_COMPLETION_INDEX=" + index + " is",
+        (Long.parseLong(index) + 1) + "/" + shard.substring(INDEX.length()));
+  }
+
+  /** Searches; returns the failing runs that this process has made. */
+  private Map<Cause, Trials.Trial> search(
+      CampaignState state, @Nullable CampaignStore store, Interruption interruption) {
+    try (Engine engine = spark.start(root);
+        CampaignWatch watch = new CampaignWatch(root, state, limits.limits(), store)) {
+      CampaignRunner runner =
+          new CampaignRunner(state, limits.limits(), interruption::requested, watch::update);
+      if (engine == null) {
+        return runner.onThreads(workers);
+      }
+      runner.on(engine);
+      return Map.of();
+    }
+  }
+
+  private void report(CampaignState state, Trials trials, Findings findings) {
+    ExploreText text = new ExploreText(root, trials.goals());
     if (json) {
-      root.terminal()
-          .out()
-          .print(Json.pretty(data(text.json(summary, seconds, findings), trials, kinds)));
+      // What was searched comes first: only parts of the same search can be merged.
+      Map<String, @Nullable Object> map = new LinkedHashMap<>();
+      map.put("campaign", state.plan().description());
+      map.put("shard", state.shard().toString());
+      map.put("finished", state.finished());
+      map.put("seconds", state.seconds());
+      map.putAll(ExploreText.json(state.summary(), findings));
+      root.terminal().out().print(Json.pretty(map));
     } else {
-      root.terminal().out().print(text.text(summary, seconds, findings));
+      root.terminal().out().print(text.text(state.summary(), state.seconds(), findings));
     }
     root.terminal().out().flush();
-    return summary.findings().isEmpty() ? 0 : 1;
   }
 
-  /** What was searched comes first: only parts of the same search can be merged. */
-  private Map<String, @Nullable Object> data(
-      Map<String, @Nullable Object> results, Trials trials, List<String> kinds) {
-    Map<String, @Nullable Object> campaign = new LinkedHashMap<>();
-    campaign.put("target", trials.base().targetName());
-    campaign.put("workload", trials.base().workload());
-    campaign.put("options", trials.base().options());
-    campaign.put("kinds", kinds);
-    campaign.put("strategy", strategy.word());
-    campaign.put("seed", seed);
-    campaign.put("length", Durations.format(trials.base().time()));
-    campaign.put("rate", rate);
-    if (nodes > 0 || concurrency > 0) {
-      campaign.put("nodes", (long) nodes);
-      campaign.put("concurrency", (long) concurrency);
+  private void note(String text) {
+    if (!root.quiet()) {
+      root.terminal().err().println(text);
     }
-    Map<String, @Nullable Object> map = new LinkedHashMap<>();
-    map.put("campaign", campaign);
-    map.put("shard", Shard.parse("--shard", shard).toString());
-    map.putAll(results);
-    return map;
-  }
-
-  private void search(Campaign campaign, long start, Interruption interruption) {
-    long end = start + (time == null ? REAL_TIME : time).toNanos();
-    AtomicLong news = new AtomicLong(start);
-    campaign.run(
-        schedules == null ? Long.MAX_VALUE : schedules,
-        () -> {
-          long now = System.nanoTime();
-          long last = news.get();
-          if (!root.quiet() && now - last >= NEWS_EVERY_NANOS && news.compareAndSet(last, now)) {
-            tell(campaign.pulse(), (now - start) / 1e9);
-          }
-          return interruption.requested() || (schedules == null && now >= end);
-        });
-  }
-
-  private void tell(SearchProgress pulse, double seconds) {
-    PrintStream err = root.terminal().err();
-    err.print(
-        (root.terminal().errIsTerminal() ? "\r" : "")
-            + ExploreText.line(pulse, seconds)
-            + (root.terminal().errIsTerminal() ? "" : "\n"));
-    err.flush();
   }
 }

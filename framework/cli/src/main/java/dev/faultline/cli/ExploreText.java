@@ -22,7 +22,7 @@ final class ExploreText {
     this.goals = goals;
   }
 
-  static String line(SearchProgress pulse, double seconds) {
+  private static String line(SearchProgress pulse, double seconds) {
     return "%,d schedules  %,.0f/s  %s"
         .formatted(pulse.schedules(), pulse.schedules() / Math.max(seconds, 1e-9), counts(pulse));
   }
@@ -49,6 +49,12 @@ final class ExploreText {
               ? "never reached: %s%n".formatted(goal.summary())
               : "%,8d ×  %s%n".formatted(times, goal.summary()));
     }
+    return out + text(findings);
+  }
+
+  /** Each finding with its small run. */
+  String text(Findings findings) {
+    StringBuilder out = new StringBuilder();
     for (Small s : findings.small()) {
       out.append(
           "%n%s: after %,d schedules, %,d times; schedule %,d shrunk in %,d runs to %s%n"
@@ -71,9 +77,8 @@ final class ExploreText {
     return out.toString();
   }
 
-  Map<String, @Nullable Object> json(Summary summary, double seconds, Findings findings) {
+  static Map<String, @Nullable Object> json(Summary summary, Findings findings) {
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
-    map.put("seconds", seconds);
     List<Map<String, @Nullable Object>> shrunk = new ArrayList<>();
     for (Small s : findings.small()) {
       Map<String, @Nullable Object> one = new LinkedHashMap<>();

@@ -16,29 +16,31 @@ final class FileCheck {
   private final Path file;
   private final List<String> properties;
   private final Map<String, @Nullable Object> params;
-  private final CheckCommand.Asked asked;
+  private final CheckSettings asked;
+  private final ImportedCheck.CheckerSource checkers;
 
-  FileCheck(Path file, List<String> properties, CheckCommand.Asked asked) {
+  FileCheck(Path file, CheckSettings asked, ImportedCheck.CheckerSource checkers) {
     this.file = file;
-    this.properties = properties;
+    this.properties = asked.properties();
     this.params = Verdicts.values(asked.params());
     this.asked = asked;
+    this.checkers = checkers;
   }
 
-  CheckCommand.Checked check() {
+  Checked check() {
     Imported read = HistoryCheck.read(file, asked);
     StringBuilder text = new StringBuilder();
     List<Map<String, @Nullable Object>> findings = new ArrayList<>();
     List<ImportedCheck> checks = new ArrayList<>();
     int worst = 0;
     for (String property : properties) {
-      ImportedCheck check = ImportedCheck.of(read, property, params, asked.budgets());
+      ImportedCheck check = ImportedCheck.of(read, property, params, asked.budgets(), checkers);
       worst = CheckCommand.worse(worst, Verdicts.exitCode(check));
       checks.add(check);
       text.append(text(property, check));
       findings.add(Verdicts.data(check));
     }
-    Path page = asked.report();
+    Path page = asked.page();
     if (page != null) {
       HistoryPage.write(page, file, checks);
     }
@@ -52,7 +54,7 @@ final class FileCheck {
     map.put("operations", read.history().operations().size());
     map.put("torn", read.leftOut() != null);
     map.put("findings", findings);
-    return new CheckCommand.Checked(worst, text.toString(), map);
+    return new Checked(worst, text.toString(), map);
   }
 
   private String text(String property, ImportedCheck check) {

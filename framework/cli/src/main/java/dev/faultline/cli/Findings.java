@@ -31,6 +31,7 @@ final class Findings {
   private static final int EXPLAINED = 3;
 
   private final Trials trials;
+  private final FindingStore store;
   private final List<Small> small = new ArrayList<>();
   private final List<NotShrunk> notShrunk = new ArrayList<>();
 
@@ -53,7 +54,8 @@ final class Findings {
   /**
    * @param failures of each cause a run that had it
    */
-  Findings(Trials trials, Summary summary, Map<Cause, Trial> failures) {
+  Findings(Trials trials, Summary summary, Map<Cause, Trial> failures, FindingStore store) {
+    this.store = store;
     this.trials = trials;
     boolean processes = Experiment.isCosimulated(trials.base());
     for (Found found : summary.findings()) {
@@ -92,15 +94,16 @@ final class Findings {
               .toList();
       if (!shapes.containsKey(shape)) {
         RunSpec spec = shrunk.trial().spec();
-        Path dir = RunDirectories.fresh(spec.id());
+        Path dir = store.directory(spec, found.cause(), sighting.index());
         RunSpec named = spec.withId(String.valueOf(dir.getFileName()));
         RunResult run = Experiment.run(named, dir, Progress.NONE);
         if (small.size() + shapes.size() < EXPLAINED) {
           Explainer.deepen(run, Explainer.Limits.DEFAULT);
         }
-        shapes.put(
-            shape,
-            new Small(found, sighting, shape, shrunk, run, Replay.write(shrunk.trial(), dir)));
+        Small finding =
+            new Small(found, sighting, shape, shrunk, run, Replay.write(shrunk.trial(), dir));
+        store.keep(finding);
+        shapes.put(shape, finding);
       }
     }
     small.addAll(shapes.values());

@@ -23,15 +23,17 @@ final class HistoryCheck {
   private static final String VERIFIED = "verified: the order that was found, by other code";
 
   private final Path file;
-  private final CheckCommand.Asked asked;
+  private final CheckSettings asked;
+  private final ImportedCheck.CheckerSource checkers;
 
-  HistoryCheck(Path file, CheckCommand.Asked asked) {
+  HistoryCheck(Path file, CheckSettings asked, ImportedCheck.CheckerSource checkers) {
     this.file = file;
     this.asked = asked;
+    this.checkers = checkers;
   }
 
   /** Reads a file; an error names it. */
-  static Imported read(Path file, CheckCommand.Asked asked) {
+  static Imported read(Path file, CheckSettings asked) {
     try {
       return Formats.read(file, asked.format(), asked.until());
     } catch (HistoryException e) {
@@ -42,7 +44,7 @@ final class HistoryCheck {
     }
   }
 
-  CheckCommand.Checked check() {
+  Checked check() {
     try {
       return judged();
     } catch (OutOfMemoryError e) {
@@ -50,11 +52,11 @@ final class HistoryCheck {
       String remedy = "give the JVM more (JAVA_TOOL_OPTIONS=-Xmx4g)";
       Verdict.Unknown unknown = new Verdict.Unknown(why, remedy);
       String text = "UNKNOWN  %s  %s; %s%n".formatted(TerminalText.path(file), why, remedy);
-      return new CheckCommand.Checked(2, text, Verdicts.data("linearizable", unknown, false));
+      return new Checked(2, text, Verdicts.data("linearizable", unknown, false));
     }
   }
 
-  private CheckCommand.Checked judged() {
+  private Checked judged() {
     long from = System.nanoTime();
     Imported read = read(file, asked);
     Map<String, @Nullable Object> params = Verdicts.values(asked.params());
@@ -62,7 +64,7 @@ final class HistoryCheck {
     if (model != null) {
       params.put("model", model);
     }
-    IsolationLevel level = asked.isolation();
+    IsolationLevel level = asked.level();
     if (level != null) {
       params.put("level", level.id());
     }
@@ -71,9 +73,9 @@ final class HistoryCheck {
       params.put("verify", true);
     }
     String property = level == null ? null : Meaning.ISOLATION;
-    ImportedCheck check = ImportedCheck.of(read, property, params, asked.budgets());
+    ImportedCheck check = ImportedCheck.of(read, property, params, asked.budgets(), checkers);
     long millis = (System.nanoTime() - from) / 1_000_000;
-    Path page = asked.report();
+    Path page = asked.page();
     if (page != null) {
       HistoryPage.write(page, file, List.of(check));
     }
@@ -82,7 +84,7 @@ final class HistoryCheck {
     if (verified != null && verified.startsWith("WRONG")) {
       exit = 3;
     }
-    return new CheckCommand.Checked(
+    return new Checked(
         exit, text(read, check, millis, verified), data(read, check, millis, verified, exit));
   }
 

@@ -27,6 +27,10 @@ final class HistoryPaths {
     RUN,
     /** By itself. */
     HISTORY,
+    /** By itself, if it is of a known format; a task finds that out. */
+    UNREAD,
+    /** The driver has it, and the machine of a task does not. */
+    ELSEWHERE,
     /** Nothing is there. */
     MISSING,
     /** A pipe or a device. */
@@ -52,6 +56,10 @@ final class HistoryPaths {
 
   private final List<String> properties;
   private final @Nullable Format format;
+  private final boolean lazy;
+
+  /** How many items there were before the path that is being walked. */
+  private int earlier;
 
   /** What was met and is no history; by name, or by what it is. */
   private final Set<String> others = new LinkedHashSet<>();
@@ -61,7 +69,11 @@ final class HistoryPaths {
   /** Folders that were walked, so that links lead nowhere twice. */
   private final Set<Path> walked = new HashSet<>();
 
-  HistoryPaths(List<String> properties, @Nullable Format format) {
+  /**
+   * @param lazy whether to leave the files of a folder unread, once one of them is a history
+   */
+  HistoryPaths(List<String> properties, @Nullable Format format, boolean lazy) {
+    this.lazy = lazy;
     this.properties = properties;
     this.format = format;
   }
@@ -70,6 +82,7 @@ final class HistoryPaths {
   List<Item> items(List<Path> paths) {
     List<Item> items = new ArrayList<>();
     for (Path path : paths) {
+      earlier = items.size();
       if (!Files.exists(path)) {
         items.add(new Item(Kind.MISSING, path));
       } else if (Files.isDirectory(path)) {
@@ -137,16 +150,25 @@ final class HistoryPaths {
     }
   }
 
-  private void inside(Path path, List<Item> items) throws IOException {
+  private void inside(Path path, List<Item> items) {
     if (Files.isDirectory(path)) {
       folder(path, items, false);
-    } else if (!isPipe(path) && !isBeside(path) && isKnown(path)) {
+    } else if (isPipe(path) || isBeside(path)) {
+      passOver(path);
+    } else if (lazy && items.size() > earlier) {
+      items.add(new Item(Kind.UNREAD, path));
+    } else if (isKnown(path, format)) {
       items.add(file(path));
     } else {
-      unknown++;
-      if (others.size() < NAMED) {
-        others.add(String.valueOf(path.getFileName()));
-      }
+      passOver(path);
+    }
+  }
+
+  /** Counts a file that is no history. */
+  void passOver(Path file) {
+    unknown++;
+    if (others.size() < NAMED) {
+      others.add(String.valueOf(file.getFileName()));
     }
   }
 
@@ -158,7 +180,8 @@ final class HistoryPaths {
             && Files.exists(path.resolveSibling("history.edn")));
   }
 
-  private boolean isKnown(Path file) throws IOException {
+  /** Whether a file in a folder is to be judged. */
+  static boolean isKnown(Path file, @Nullable Format format) {
     if (!Files.isReadable(file)) {
       // It is named with the reason when it is read.
       return true;
@@ -170,6 +193,8 @@ final class HistoryPaths {
       return !OtherFiles.isOther(file, Formats.detect(file));
     } catch (HistoryException e) {
       return false;
+    } catch (IOException e) {
+      return true;
     }
   }
 

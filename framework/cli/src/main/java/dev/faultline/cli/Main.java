@@ -2,6 +2,7 @@ package dev.faultline.cli;
 
 import java.io.PrintWriter;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -20,23 +21,37 @@ public final class Main {
 
   /** Runs one command and ends the JVM with its exit code. */
   public static void main(String[] args) {
+    main(null, args);
+  }
+
+  /**
+   * The same, as the driver of a Spark application.
+   *
+   * @param spark null in a process of its own
+   */
+  public static void main(@Nullable EngineProvider spark, String[] args) {
     // Figures are written one way everywhere, so that they can be searched and compared.
     Locale.setDefault(Locale.ROOT);
     Terminal terminal = Terminal.system();
-    int code = run(terminal, args);
+    int code = run(new Root(terminal, spark), args);
     terminal.flush();
     if (code != Interruption.EXIT) {
       Training.follow();
     }
     // System.exit opens every jar in search of a logger. The last thread can do without it.
-    if (code != 0 || Thread.activeCount() > 1) {
+    // YARN takes an application for failed that calls it, even with 0.
+    if (code != 0 || (spark == null && Thread.activeCount() > 1)) {
       System.exit(code);
     }
   }
 
   /** Runs one command; its exit code. Never throws. */
   static int run(Terminal terminal, String... args) {
-    Root root = new Root(terminal);
+    return run(new Root(terminal), args);
+  }
+
+  static int run(Root root, String... args) {
+    Terminal terminal = root.terminal();
     try {
       CheckCommand check = CheckFastPath.parse(root, args);
       return check != null

@@ -2,8 +2,8 @@ package dev.faultline.cli;
 
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.VirtualTime;
+import dev.faultline.harness.engine.Engine;
 import dev.faultline.harness.matrix.Cell;
-import dev.faultline.harness.matrix.Matrix;
 import dev.faultline.harness.matrix.Matrix.Scope;
 import dev.faultline.harness.matrix.Question;
 import dev.faultline.harness.plan.Catalog;
@@ -12,10 +12,13 @@ import dev.faultline.json.Json;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -107,6 +110,8 @@ final class MatrixCommand implements Callable<Integer> {
               + "docs/matrix.md.")
   private @Nullable Path page;
 
+  @Mixin private SparkOptions spark = new SparkOptions();
+
   @Option(names = "--json", description = "Print the matrix as JSON.")
   private boolean json;
 
@@ -117,6 +122,10 @@ final class MatrixCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     boolean virtual = Catalog.environment(environment) instanceof VirtualTime;
+    if (spark.isOn(root) && !virtual) {
+      throw new EnvironmentException(
+          "--env " + environment + ": Spark runs simulations only; leave out --env or --on");
+    }
     // All targets together have thousands of cells, and should still take only minutes.
     boolean brief = virtual && names.isEmpty() && schedules == null;
     long each = schedules != null ? schedules : brief ? 40 : virtual ? 100 : 3;
@@ -145,17 +154,34 @@ final class MatrixCommand implements Callable<Integer> {
       throw new EnvironmentException("no target runs in " + environment + ", so nothing to ask");
     }
     OwnFile written = page == null ? null : new OwnFile("--write", page, MatrixPage.TITLE);
-    Matrix matrix = new Matrix(scope, spec -> RunDirectories.fresh(spec.id()));
-    Counter counter = new Counter(root, questions.size());
-    List<Cell> cells =
-        Workers.map(
-            threads,
-            questions,
-            question -> {
-              counter.begin(question.name() + " under " + question.under());
-              return matrix.ask(question);
-            });
+    List<MatrixTask> tasks = questions.stream().map(one -> MatrixTask.of(scope, one)).toList();
+    List<Cell> cells = spark.isOn(root) ? onSpark(tasks) : onThreads(tasks, threads);
     return show(new MatrixPage(scope, cells), written);
+  }
+
+  private List<Cell> onThreads(List<MatrixTask> tasks, int threads) throws InterruptedException {
+    Counter counter = new Counter(root, tasks.size());
+    return Workers.map(
+        threads,
+        tasks,
+        task -> {
+          counter.begin(task.question().name() + " under " + task.question().under());
+          return task.run(Path::of);
+        });
+  }
+
+  private List<Cell> onSpark(List<MatrixTask> tasks) {
+    Counter counter = new Counter(root, tasks.size());
+    List<Cell> cells = new ArrayList<>();
+    try (Engine engine = Objects.requireNonNull(spark.start(root))) {
+      engine.inOrder(
+          tasks,
+          cell -> {
+            counter.begin(cell.question().name() + " under " + cell.question().under());
+            cells.add(cell);
+          });
+    }
+    return cells;
   }
 
   private int show(MatrixPage matrix, @Nullable OwnFile written) {

@@ -9,6 +9,7 @@ import dev.faultline.harness.run.Experiment;
 import dev.faultline.harness.run.RunResult;
 import dev.faultline.json.Json;
 import java.io.IOException;
+import java.io.Serializable;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,17 +38,25 @@ final class Results {
 
   /** With another command as the last line. */
   String text(RunResult result, String again) {
-    for (Report report : Catalog.reports()) {
-      if (report instanceof Report.Screen screen) {
-        Report.Input input = input(result, again);
-        int width = root.terminal().outWidth();
-        return root.verbose()
-            ? screen.showAll(input, width, root.colourOut())
-            : screen.show(input, width, root.colourOut());
-      }
+    return Screen.of(root).text(result, again);
+  }
+
+  /** How runs are shown as text. */
+  record Screen(int width, boolean colour, boolean verbose) implements Serializable {
+    static Screen of(Root root) {
+      return new Screen(root.terminal().outWidth(), root.colourOut(), root.verbose());
     }
-    throw new EnvironmentException(
-        "no report for a terminal on the class path; " + Artifacts.ofReports());
+
+    String text(RunResult result, String again) {
+      for (Report report : Catalog.reports()) {
+        if (report instanceof Report.Screen screen) {
+          Report.Input input = input(result, again);
+          return verbose ? screen.showAll(input, width, colour) : screen.show(input, width, colour);
+        }
+      }
+      throw new EnvironmentException(
+          "no report for a terminal on the class path; " + Artifacts.ofReports());
+    }
   }
 
   /** The verdict as an object, with the run directory. */

@@ -42,6 +42,7 @@ final class Root implements Callable<Integer> {
   }
 
   private final Terminal terminal;
+  private final @Nullable EngineProvider spark;
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -83,7 +84,17 @@ final class Root implements Callable<Integer> {
   }
 
   Root(Terminal terminal) {
+    this(terminal, null);
+  }
+
+  Root(Terminal terminal, @Nullable EngineProvider spark) {
     this.terminal = terminal;
+    this.spark = spark;
+  }
+
+  /** Null unless {@code spark-submit} has started the command. */
+  @Nullable EngineProvider spark() {
+    return spark;
   }
 
   Terminal terminal() {

@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** Calls the command line in this JVM and keeps what it prints. */
 final class Shell {
@@ -13,15 +14,21 @@ final class Shell {
 
   /** With streams that are no terminals. */
   static Answer faultline(String... args) {
-    return run(false, 100, args);
+    return run(false, 100, null, args);
   }
 
   /** On a terminal of so many columns. */
   static Answer onTerminal(int columns, String... args) {
-    return run(true, columns, args);
+    return run(true, columns, null, args);
   }
 
-  private static Answer run(boolean terminalOut, int columns, String... args) {
+  /** As the driver of a cluster. */
+  static Answer onEngine(EngineProvider engine, String... args) {
+    return run(false, 100, engine, args);
+  }
+
+  private static Answer run(
+      boolean terminalOut, int columns, @Nullable EngineProvider engine, String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Terminal terminal =
@@ -32,7 +39,7 @@ final class Shell {
             false,
             columns,
             true);
-    int exit = Main.run(terminal, args);
+    int exit = Main.run(new Root(terminal, engine), args);
     terminal.flush();
     return new Answer(
         exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));

@@ -73,7 +73,7 @@ public final class IoErrors {
 
   private static String where(Path file, IOException e) {
     String culprit = e instanceof FileSystemException at ? at.getFile() : null;
-    return culprit == null || Path.of(culprit).equals(file) ? "" : culprit + ": ";
+    return culprit == null || culprit.equals(file.toString()) ? "" : culprit + ": ";
   }
 
   /** The system's own words begin with a capital letter, such as "No space left on device". */

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Commands as text on one line, to be pasted into a POSIX shell. */
@@ -38,6 +40,18 @@ public final class ShellCommand {
     words.addAll(List.of(command, argument(path)));
     words.addAll(List.of(more));
     return of(words.toArray(String[]::new));
+  }
+
+  /** The system properties by which a JVM in another directory writes the same commands. */
+  public static Map<String, String> caller() {
+    Map<String, String> properties = new TreeMap<>();
+    for (String name : List.of(CALLED, WITH)) {
+      String paths = System.getProperty(name);
+      if (paths != null) {
+        properties.put(name, absolute(paths));
+      }
+    }
+    return properties;
   }
 
   private static String absolute(String paths) {

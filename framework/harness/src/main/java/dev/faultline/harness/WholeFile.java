@@ -6,6 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 
 /**
  * Writes files that are there whole or, if this process dies or the disk is full, as they were
@@ -23,21 +24,33 @@ public final class WholeFile {
    * @throws EnvironmentException if it cannot be written
    */
   public static void write(Path file, String text) {
+    write(file, text, "", false);
+  }
+
+  /**
+   * The same for a file that processes of several machines may write at once, and that has to
+   * outlast a crash of the machine. The last one to write it wins.
+   */
+  public static void writeShared(Path file, String text) {
+    write(file, text, "." + Long.toHexString(new SecureRandom().nextLong()), true);
+  }
+
+  private static void write(Path file, String text, String writer, boolean durable) {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
         && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new EnvironmentException(
           file + ": not written, since a link or a directory has that name; move it elsewhere");
     }
-    Path part = file.resolveSibling("." + file.getFileName() + PART);
+    Path part = file.resolveSibling("." + file.getFileName() + writer + PART);
     try {
-      put(part, text);
+      put(part, text, durable);
       Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw IoErrors.about(file, "not written", e);
     }
   }
 
-  private static void put(Path part, String text) throws IOException {
+  private static void put(Path part, String text, boolean durable) throws IOException {
     boolean whole = false;
     try {
       Files.writeString(
@@ -45,7 +58,7 @@ public final class WholeFile {
           text,
           StandardOpenOption.CREATE,
           StandardOpenOption.TRUNCATE_EXISTING,
-          StandardOpenOption.WRITE,
+          durable ? StandardOpenOption.SYNC : StandardOpenOption.WRITE,
           LinkOption.NOFOLLOW_LINKS);
       whole = true;
     } finally {

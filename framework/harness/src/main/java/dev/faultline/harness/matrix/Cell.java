@@ -1,5 +1,6 @@
 package dev.faultline.harness.matrix;
 
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.TreeSet;
  *
  * @param sweeps one a seed
  */
-public record Cell(Question question, List<Sweep> sweeps) {
+public record Cell(Question question, List<Sweep> sweeps) implements Serializable {
   public Cell {
     sweeps = List.copyOf(sweeps);
   }
@@ -24,7 +25,8 @@ public record Cell(Question question, List<Sweep> sweeps) {
    * @param counted how many of them were neither void nor unknown
    * @param first for each property that was found broken, the first schedule, from 1
    */
-  public record Sweep(long seed, long schedules, long counted, Map<String, Long> first) {
+  public record Sweep(long seed, long schedules, long counted, Map<String, Long> first)
+      implements Serializable {
     public Sweep {
       first = Map.copyOf(first);
     }

@@ -18,6 +18,7 @@ import dev.faultline.node.KeyedRandom;
 import dev.faultline.spec.Ending;
 import dev.faultline.spec.FaultPlan;
 import dev.faultline.spec.RunSpec;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,11 +41,23 @@ public final class Matrix {
 
   private final Scope scope;
   private final Function<RunSpec, Path> directories;
+  private final Function<String, FaultPlan> plans;
 
   /**
    * @param directories where a run in real time is to be written
    */
   public Matrix(Scope scope, Function<RunSpec, Path> directories) {
+    this(scope, directories, Plans::read);
+  }
+
+  /**
+   * For a machine that does not have the files of plans.
+   *
+   * @param plans finds a plan by its name
+   */
+  public Matrix(
+      Scope scope, Function<RunSpec, Path> directories, Function<String, FaultPlan> plans) {
+    this.plans = plans;
     this.scope = scope;
     this.directories = directories;
   }
@@ -65,7 +78,8 @@ public final class Matrix {
       long schedules,
       long optional,
       @Nullable Duration length,
-      Duration time) {}
+      Duration time)
+      implements Serializable {}
 
   /** Asks one question. */
   public Cell ask(Question question) {
@@ -151,7 +165,7 @@ public final class Matrix {
   private Request request(
       Question question, List<String> kinds, @Nullable Duration length, long seed) {
     String name = question.plan();
-    FaultPlan plan = name == null ? null : Plans.read(name);
+    FaultPlan plan = name == null ? null : plans.apply(name);
     return Request.builder(question.name())
         .workload(question.workload())
         .environment(scope.environment())

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** The plans in {@code docs/plans}, under the system property {@code faultline.root}. */
-final class Plans {
+public final class Plans {
   private static final Duration AFTER = Duration.ofSeconds(2);
   private static final Duration LEAST = Duration.ofSeconds(8);
 
@@ -22,7 +22,7 @@ final class Plans {
    *
    * @throws EnvironmentException if there is none
    */
-  static FaultPlan read(String name) {
+  public static FaultPlan read(String name) {
     Path file = Path.of(System.getProperty("faultline.root", ""), "docs", "plans", name + ".json");
     try {
       return FaultPlan.fromJson(JsonView.parse(file.toString(), Files.readString(file)));

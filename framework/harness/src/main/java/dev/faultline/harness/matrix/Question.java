@@ -12,6 +12,7 @@ import dev.faultline.harness.run.Experiment;
 import dev.faultline.spec.FaultKinds;
 import dev.faultline.spec.Nearest;
 import dev.faultline.spec.RunSpec;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -42,7 +43,8 @@ public record Question(
     int nodes,
     Set<String> required,
     Set<String> allowed,
-    boolean undeclared) {
+    boolean undeclared)
+    implements Serializable {
   /** No faults. */
   public static final String NONE = "none";
 

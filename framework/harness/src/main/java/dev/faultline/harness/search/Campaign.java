@@ -44,10 +44,15 @@ public final class Campaign {
   }
 
   /**
-   * Tries indices below the limit until it is reached or it is time to stop; on the caller's thread
-   * when there is one worker.
+   * Tries schedules until a limit is reached or it is time to stop; on the caller's thread when
+   * there is one worker. Positions count the indices of this shard, from 0.
+   *
+   * @param from the first position
+   * @param limit the position after the last one
+   * @return the sum of the schedules that this call tried, which follow each other without a gap
    */
-  public void run(long limit, BooleanSupplier enough) {
+  public Summary run(long from, long limit, BooleanSupplier enough) {
+    next.set(from);
     AtomicReference<@Nullable RuntimeException> trouble = new AtomicReference<>();
     List<Thread> threads = new ArrayList<>();
     for (Explorer explorer : explorers.subList(1, explorers.size())) {
@@ -69,6 +74,7 @@ public final class Campaign {
     if (first != null) {
       throw first;
     }
+    return tally.take();
   }
 
   private void work(
@@ -78,29 +84,24 @@ public final class Campaign {
       AtomicReference<@Nullable RuntimeException> trouble) {
     try {
       while (trouble.get() == null && !enough.getAsBoolean()) {
-        long index = next.getAndIncrement() * shards + shard;
-        if (index >= limit) {
+        long position = next.getAndIncrement();
+        if (position >= limit) {
           return;
         }
-        var unused = explorer.attempt(index);
+        var unused = explorer.attempt(position * shards + shard);
       }
     } catch (RuntimeException e) {
       trouble.compareAndSet(null, e);
     }
   }
 
-  /** Where it stands; cheap. */
-  public SearchProgress pulse() {
-    return tally.pulse();
+  /** How many causes the running call has found, together with some that were found before. */
+  public int causesWith(List<Cause> known) {
+    return tally.causesWith(known);
   }
 
   /** Of each cause the failing run with the lowest index. */
   public Map<Cause, Trials.Trial> firstFailures() {
     return tally.kept();
-  }
-
-  /** What was done so far. */
-  public Summary summary() {
-    return tally.summary();
   }
 }

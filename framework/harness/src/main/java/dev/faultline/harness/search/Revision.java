@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Tells whether the code that a simulated run depends on has changed: hashes over class files.
  * Another compiler gives another revision of the same source.
  */
-final class Revision {
+public final class Revision {
   /** What a revision is called when class files cannot be read. */
   static final String UNKNOWN = "unknown";
 
@@ -36,7 +36,7 @@ final class Revision {
   /**
    * The target's code, and Faultline's that carries a schedule out and judges it; name to revision.
    */
-  static Map<String, String> of(RunSpec spec) {
+  public static Map<String, String> of(RunSpec spec) {
     Map<String, String> revisions = new TreeMap<>();
     revisions.put("target", of(List.of(Catalog.target(spec.target()).getClass())));
     revisions.put(

@@ -89,6 +89,11 @@ public record Summary(
     }
   }
 
+  /** That of no schedules. */
+  public static Summary empty() {
+    return new Summary(0, 0, 0, 0, 0, new Distinct(), new Distinct(), Map.of(), List.of());
+  }
+
   /** Both together; they must be of different schedules. */
   public Summary plus(Summary other) {
     Map<Cause, Found> causes = new TreeMap<>();

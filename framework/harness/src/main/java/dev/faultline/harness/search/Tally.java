@@ -16,15 +16,17 @@ final class Tally {
   private final Map<String, Long> goals = new TreeMap<>();
 
   /** Of each cause the failure with the lowest index: real processes may never repeat it. */
-  private final Map<Cause, Trial> kept = new TreeMap<>();
+  private final Map<Cause, Kept> kept = new TreeMap<>();
 
-  private final Distinct states = new Distinct();
-  private final Distinct pairs = new Distinct();
+  private Distinct states = new Distinct();
+  private Distinct pairs = new Distinct();
   private long schedules;
   private long invalid;
   private long fewer;
   private long notCounted;
   private long hash;
+
+  private record Kept(long index, Trial trial) {}
 
   Tally(List<Target.Goal> goals) {
     goals.forEach(goal -> this.goals.put(goal.id(), 0L));
@@ -41,7 +43,7 @@ final class Tally {
       invalid++;
       List<FailedSchedule> first = List.of(FailedSchedule.of(index, trial));
       if (findings.merge(cause, new Found(cause, first, 1), Found::plus).index() == index) {
-        kept.put(cause, trial);
+        kept.merge(cause, new Kept(index, trial), (a, b) -> a.index < b.index ? a : b);
       }
     } else if (judgement.heldUnderFewerFaults()) {
       fewer++;
@@ -51,12 +53,25 @@ final class Tally {
   }
 
   synchronized Map<Cause, Trial> kept() {
-    return new TreeMap<>(kept);
+    Map<Cause, Trial> trials = new TreeMap<>();
+    kept.forEach((cause, first) -> trials.put(cause, first.trial));
+    return trials;
   }
 
-  synchronized SearchProgress pulse() {
-    return new SearchProgress(
-        schedules, invalid, fewer, notCounted, states.count(), findings.size());
+  /** How many different causes there are, together with some that were found elsewhere. */
+  synchronized int causesWith(List<Cause> others) {
+    return findings.size() + (int) others.stream().filter(c -> !findings.containsKey(c)).count();
+  }
+
+  /** The summary, after which all sums begin at zero again. */
+  synchronized Summary take() {
+    Summary summary = summary();
+    findings.clear();
+    goals.replaceAll((goal, times) -> 0L);
+    states = new Distinct();
+    pairs = new Distinct();
+    schedules = invalid = fewer = notCounted = hash = 0;
+    return summary;
   }
 
   synchronized Summary summary() {

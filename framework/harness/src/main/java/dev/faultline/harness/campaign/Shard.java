@@ -1,6 +1,7 @@
-package dev.faultline.cli;
+package dev.faultline.harness.campaign;
 
 import dev.faultline.harness.EnvironmentException;
+import java.io.Serializable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,7 +11,10 @@ import java.util.regex.Pattern;
  * @param part from 1
  * @param of how many parts there are
  */
-record Shard(long part, long of) {
+public record Shard(long part, long of) implements Serializable {
+  /** The only part of a search that is not divided. */
+  public static final Shard WHOLE = new Shard(1, 1);
+
   private static final Pattern FORM = Pattern.compile("(\\d{1,6})/(\\d{1,6})");
 
   /**
@@ -18,7 +22,7 @@ record Shard(long part, long of) {
    *
    * @param place where it was given
    */
-  static Shard parse(String place, String text) {
+  public static Shard parse(String place, String text) {
     Matcher matcher = FORM.matcher(text);
     if (matcher.matches()) {
       long part = Long.parseLong(matcher.group(1));
@@ -29,6 +33,11 @@ record Shard(long part, long of) {
     }
     throw new EnvironmentException(
         "%s %s: give a part and how many there are, such as 1/4".formatted(place, text));
+  }
+
+  /** How many of the indices below a limit are of this part: every {@code of}-th one. */
+  public long size(long limit) {
+    return limit / of + (limit % of >= part ? 1 : 0);
   }
 
   @Override

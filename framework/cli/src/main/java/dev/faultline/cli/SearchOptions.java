@@ -1,0 +1,132 @@
+package dev.faultline.cli;
+
+import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.campaign.CampaignPlan;
+import dev.faultline.harness.plan.Request;
+import dev.faultline.harness.run.Experiment;
+import dev.faultline.harness.run.Trials;
+import dev.faultline.harness.search.Strategy;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that say what a campaign searches. */
+final class SearchOptions {
+  @Parameters(
+      index = "0",
+      paramLabel = "TARGET[:VARIANT]",
+      description = "What to test; see: faultline list targets.")
+  private String what = "";
+
+  @Option(
+      names = "--workload",
+      paramLabel = "ID",
+      description =
+          "What the clients do; see: faultline list workloads. Default: what suits the "
+              + "target.")
+  private @Nullable String workload;
+
+  @Option(
+      names = "--faults",
+      paramLabel = "KIND",
+      description =
+          "Kinds of faults to choose from, separated by commas; or a profile, such as "
+              + "standard; or none. See: faultline list faults. Default: all that the target "
+              + "claims to withstand.")
+  private @Nullable List<String> faults;
+
+  @Option(
+      names = "--expect",
+      paramLabel = "PROPERTY",
+      description =
+          "A property that must hold although the target does not claim it; 'all' for "
+              + "every property that the workload judges.")
+  private List<String> expects = List.of();
+
+  @Option(
+      names = "-o",
+      paramLabel = "KEY=VALUE",
+      description =
+          "An option of the target or the workload; 'faultline list TARGET' shows them "
+              + "with their defaults.")
+  private Map<String, String> options = new LinkedHashMap<>();
+
+  @Option(
+      names = "--length",
+      paramLabel = "TIME",
+      description = "Virtual time that each schedule takes. Default: what suits the target.")
+  private @Nullable Duration length;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "Number of nodes. Default: the target's own.")
+  private int nodes;
+
+  @Option(
+      names = "--concurrency",
+      paramLabel = "N",
+      description = "Number of clients. Default: the workload's own.")
+  private int concurrency;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description =
+          "Operations a second of virtual time, of all clients together. Default: the "
+              + "workload's own.")
+  private double rate;
+
+  @Option(
+      names = "--strategy",
+      paramLabel = "NAME",
+      description =
+          "How faults are combined: best, mix, swarm, anchored, templates or pct. "
+              + "Default: best.")
+  private Strategy strategy = Strategy.BEST;
+
+  @Option(names = "--seed", paramLabel = "N", description = "Seed of the whole search. Default: 1.")
+  private long seed = 1;
+
+  /**
+   * The plan of the campaign.
+   *
+   * @throws EnvironmentException if it cannot be carried out
+   */
+  CampaignPlan plan() {
+    Trials trials =
+        Trials.ofOwnLength(
+            Request.builder(what)
+                .workload(workload)
+                .environment("sim")
+                .faults(List.of())
+                .expects(expects)
+                .options(options)
+                .time(length)
+                .seed(seed)
+                .nodes(nodes)
+                .concurrency(concurrency)
+                .rate(rate)
+                .build());
+    return new CampaignPlan(trials.base(), trials.kinds(faults), strategy, seed);
+  }
+
+  /**
+   * The plan of a campaign that is divided or resumed.
+   *
+   * @param reason the option or command that asks for that
+   */
+  CampaignPlan repeatablePlan(String reason) {
+    CampaignPlan plan = plan();
+    if (Experiment.isCosimulated(plan.base())) {
+      throw new EnvironmentException(
+          "%s: the nodes of %s are real processes, whose failures may not come again elsewhere or later; use 'explore' with --workers or --shard"
+              .formatted(reason, what));
+    }
+    return plan;
+  }
+}
