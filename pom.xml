@@ -62,6 +62,7 @@
     <module>reports</module>
     <module>framework/cli</module>
     <module>dist</module>
+    <module>dist/spark</module>
     <module>dist/test</module>
     <module>dist/bom</module>
   </modules>
@@ -84,6 +85,7 @@
     <edn.version>0.7.1</edn.version>
     <errorprone.version>2.52.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
+    <hadoop.version>3.5.0</hadoop.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <fabric8.version>8.0.0</fabric8.version>
     <jackson.version>3.2.4</jackson.version>
@@ -101,8 +103,10 @@
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.14</postgresql.version>
     <pulsar.version>4.2.4</pulsar.version>
+    <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <spark.version>4.2.1</spark.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
     <zookeeper.version>3.8.4</zookeeper.version>
@@ -272,6 +276,45 @@
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
+      </dependency>
+      <!-- Only what the compiler needs of Spark: an installation brings the other 200 MB. -->
+      <dependency>
+        <groupId>org.apache.spark</groupId>
+        <artifactId>spark-core_2.13</artifactId>
+        <version>${spark.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.spark</groupId>
+        <artifactId>spark-common-utils_2.13</artifactId>
+        <version>${spark.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-library</artifactId>
+        <version>${scala.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.hadoop</groupId>
+        <artifactId>hadoop-client-api</artifactId>
+        <version>${hadoop.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -155,6 +155,22 @@
       <artifactId>java-driver-core-shaded</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.spark</groupId>
+      <artifactId>spark-core_2.13</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.spark</groupId>
+      <artifactId>spark-common-utils_2.13</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.scala-lang</groupId>
+      <artifactId>scala-library</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-client-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
     </dependency>
@@ -212,6 +228,7 @@
             <include>targets/*/*/src/main/java/**/*.java</include>
             <include>reports/src/main/java/**/*.java</include>
             <include>dist/src/main/java/**/*.java</include>
+            <include>dist/spark/src/main/java/**/*.java</include>
           </includes>
           <testIncludes>
             <testInclude>framework/*/src/test/java/**/*.java</testInclude>
@@ -219,6 +236,7 @@
             <testInclude>targets/*/*/src/test/java/**/*.java</testInclude>
             <testInclude>reports/src/test/java/**/*.java</testInclude>
             <testInclude>dist/src/test/java/**/*.java</testInclude>
+            <testInclude>dist/spark/src/test/java/**/*.java</testInclude>
           </testIncludes>
         </configuration>
       </plugin>

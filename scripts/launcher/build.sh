@@ -86,7 +86,7 @@ compile() {
   mkdir -p "$state/build"
   : > "$state/build/unfinished"
   : > "$state/build.log"
-  rm -rf "$state"/build/faultline-dist/lib "$state"/build/faultline-dist/*.jar
+  rm -rf "$state"/build/faultline-dist/lib "$state"/build/faultline-dist/*.jar "$state"/build/faultline-spark/*.jar
   # Each class is compiled once: the optimising compiler would cost more than it saves.
   (
     cd "$root"
@@ -171,4 +171,13 @@ build() {
   compile --projects dist --also-make package
   assemble
   mv "$state/stamp.new" "$state/stamp"
+}
+
+# Builds the jar for spark-submit, and copies it to $1.
+build_for_spark() {
+  need_maven
+  say "building the jar for Spark (log: $state/build.log)"
+  compile --projects dist/spark --also-make package
+  cp "$state"/build/faultline-spark/faultline-spark-*-all.jar "$1.new"
+  mv "$1.new" "$1"
 }

@@ -41,6 +41,7 @@ class LauncherTest {
             "scripts/launcher/java.sh",
             "scripts/launcher/build.sh",
             "scripts/launcher/commit",
+            "scripts/launcher/spark.sh",
             "scripts/launcher/train")) {
       copy(name, clone.resolve(name));
     }
@@ -108,6 +109,29 @@ class LauncherTest {
         .singleElement()
         .asString()
         .contains("--with needs");
+  }
+
+  @Test
+  void handsACommandWithAMasterToSparkSubmit() throws Exception {
+    script(
+        "bin/mvn",
+        BUILDS
+            + "mkdir -p \"$out/../faultline-spark\" && : > \"$out/../faultline-spark/faultline-spark-0.1-all.jar\"");
+    assertThat(answer(start("explore", "raft", "--on", "yarn")).err())
+        .last()
+        .asString()
+        .contains("pip install pyspark");
+    assertThat(answer(start("explore", "raft", "--on=mesos://a")).err())
+        .singleElement()
+        .asString()
+        .contains("--on mesos://a: want local");
+
+    script("bin/spark-submit", "printf '%s\\n' \"$@\"");
+    Answer answer = answer(start("explore", "--conf", "a=it's $(b)", "raft", "--on", "local[*]"));
+    assertThat(answer.exit()).as("%s", answer.err()).isZero();
+    assertThat(answer.out())
+        .startsWith("--master\nlocal[*]\n--conf\na=it's $(b)\n" + clone)
+        .endsWith("/faultline-spark.jar\nexplore\nraft\n--on=local[*]\n");
   }
 
   /** With a Java that has no compiler; caches are optional. */
@@ -190,6 +214,7 @@ class LauncherTest {
     builder.environment().put("PATH", dir.resolve("bin") + ":" + dir.resolve("tools"));
     builder.environment().put("HOME", home);
     builder.environment().remove("XDG_CACHE_HOME");
+    builder.environment().remove("SPARK_HOME");
     builder.environment().put("JAVA_HOME", dir.resolve("jdk").toString());
     return builder
         .redirectOutput(dir.resolve("out").toFile())

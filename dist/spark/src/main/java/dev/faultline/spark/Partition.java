@@ -1,0 +1,35 @@
+package dev.faultline.spark;
+
+import dev.faultline.harness.ShellCommand;
+import dev.faultline.harness.engine.Task;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.TreeMap;
+import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.util.SerializableConfiguration;
+import scala.Function1;
+import scala.collection.Iterator;
+
+/** What an executor does with a partition, which holds one task. */
+final class Partition<R> implements Function1<Iterator<Task<R>>, R>, Serializable {
+  private static final long serialVersionUID = 1L;
+
+  private final Broadcast<SerializableConfiguration> hadoop;
+
+  /** How the driver was called, for the commands that results show. */
+  private final TreeMap<String, String> caller = new TreeMap<>(ShellCommand.caller());
+
+  Partition(Broadcast<SerializableConfiguration> hadoop) {
+    this.hadoop = hadoop;
+  }
+
+  @Override
+  public R apply(Iterator<Task<R>> tasks) {
+    // Text that a task makes has its figures as the driver writes them.
+    Locale.setDefault(Locale.ROOT);
+    caller.forEach(System::setProperty);
+    HadoopProvider files = new HadoopProvider(hadoop.value().value());
+    return tasks.next().run(name -> name.startsWith("/") ? Path.of(name) : files.path(name));
+  }
+}

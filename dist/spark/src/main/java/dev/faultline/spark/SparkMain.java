@@ -1,0 +1,34 @@
+package dev.faultline.spark;
+
+import dev.faultline.cli.EngineProvider;
+import dev.faultline.cli.Main;
+import dev.faultline.harness.engine.Engine;
+import java.nio.file.Path;
+import org.apache.spark.SparkConf;
+import org.apache.spark.deploy.SparkHadoopUtil;
+import org.jspecify.annotations.Nullable;
+
+/** What {@code spark-submit} starts: the command {@code faultline}, with Spark as its engine. */
+public final class SparkMain implements EngineProvider {
+  private @Nullable HadoopProvider files;
+
+  private SparkMain() {}
+
+  public static void main(String[] args) {
+    Main.main(new SparkMain(), args);
+  }
+
+  @Override
+  public Engine start(@Nullable String master) {
+    SparkConf settings = new SparkConf();
+    return new SparkEngine(master == null ? settings : settings.setMaster(master));
+  }
+
+  @Override
+  public Path path(String url) {
+    if (files == null) {
+      files = new HadoopProvider(SparkHadoopUtil.get().newConfiguration(new SparkConf()));
+    }
+    return files.path(url);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * The command as an application of Spark. Start with {@link dev.faultline.spark.SparkMain}. This is
+ * the only package that uses Spark and Hadoop, which {@code spark-submit} provides.
+ */
+@NullMarked
+package dev.faultline.spark;
+
+import org.jspecify.annotations.NullMarked;

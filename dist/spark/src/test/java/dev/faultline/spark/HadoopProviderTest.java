@@ -1,0 +1,56 @@
+package dev.faultline.spark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.harness.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What campaigns and checks do with files, through Hadoop's file system for disks. */
+class HadoopProviderTest {
+  private final HadoopProvider provider = new HadoopProvider(new Configuration());
+
+  @TempDir private Path dir = Path.of("");
+
+  @Test
+  void aFileIsReplacedAndReadBack() throws IOException {
+    Path folder = Files.createDirectories(provider.path("file://" + dir + "/a b/100%#?"));
+    Path file = folder.resolve("state.json");
+    WholeFile.writeShared(file, "first");
+    WholeFile.writeShared(file, "sécond");
+    assertThat(Files.readString(file)).isEqualTo("sécond");
+    assertThat(file).hasToString("file://" + dir + "/a b/100%#?/state.json");
+    assertThat(provider.path(file.toString()).equals(file)).isTrue();
+    try (Stream<Path> onDisk = Files.list(dir.resolve("a b/100%#?"))) {
+      assertThat(onDisk.map(one -> "" + one.getFileName())).containsExactly("state.json");
+    }
+  }
+
+  @Test
+  void foldersAreWalked() throws IOException {
+    Files.writeString(Files.createDirectories(dir.resolve("x/y")).resolve("h.edn"), "{}");
+    Path root = provider.path("file://" + dir);
+    try (Stream<Path> all = Files.walk(root)) {
+      assertThat(all.filter(Files::isRegularFile).map(file -> "" + root.relativize(file)))
+          .containsExactly("x/y/h.edn");
+    }
+  }
+
+  @Test
+  void errorsNameTheUrl() {
+    Path absent = provider.path("file://" + dir + "/absent");
+    assertThat(Files.exists(absent)).isFalse();
+    assertThatThrownBy(() -> Files.readString(absent))
+        .isInstanceOf(NoSuchFileException.class)
+        .hasMessage(absent.toString());
+    assertThatThrownBy(() -> provider.path("nosuch://bucket/runs"))
+        .hasMessageStartingWith("nosuch://bucket cannot be opened");
+  }
+}
