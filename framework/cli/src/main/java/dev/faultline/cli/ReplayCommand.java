@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,18 +30,25 @@ import picocli.CommandLine.Parameters;
       "In sim the run is the same again, event by event. In local and containers the "
           + "same faults are injected in real time; if the failure does not appear, the "
           + "run is tried again with all times doubled, and then with the workload's own "
-          + "operations.%n"
+          + "operations.%n",
+      "A folder is a bank of regressions: all replay files in it are simulated in these "
+          + "ways. Each fails 'again', fails for an 'other' cause, is 'fixed', or is 'unproven' "
+          + "because no run was valid.%n"
     },
     footer =
         "%nExit codes: 0 all runs were valid, 1 the failure appeared again, 2 neither, "
             + "3 could not run.")
 final class ReplayCommand implements Callable<Integer> {
+  private static final int BANK_SEEDS = 5;
+
   private final Root root;
 
   @Parameters(
       index = "0",
-      paramLabel = "FILE|RUNDIR",
-      description = "A replay file, or the directory of a run that failed.")
+      paramLabel = "FILE|RUNDIR|FOLDER",
+      converter = Location.class,
+      description =
+          "A replay file, the directory of a run that failed, or a folder with replay files.")
   private Path what = Path.of("");
 
   @Option(
@@ -53,9 +61,26 @@ final class ReplayCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "N",
       description =
-          "In local and containers: how many seeds to try in each of these three ways, "
-              + "the recorded seed first. Default: 1.")
-  private int seeds = 1;
+          "In local and containers, and for a folder: how many seeds to try in each of these three ways, "
+              + "the recorded seed first. Default: 1; for a folder 5.")
+  private @Nullable Integer givenSeeds;
+
+  @Option(
+      names = "--variant",
+      paramLabel = "NAME",
+      description = "For a folder: run this variant of each target. Default: that of each file.")
+  private @Nullable String variant;
+
+  @Option(
+      names = "--fail-on",
+      paramLabel = "WHAT",
+      split = ",",
+      description =
+          "For a folder: the results that are listed and make the command fail; or none. "
+              + "Default: all but fixed.")
+  private @Nullable List<String> failOn;
+
+  @Mixin private SparkOptions spark = new SparkOptions();
 
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
@@ -65,10 +90,32 @@ final class ReplayCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
-    if (seeds < 1) {
-      throw new EnvironmentException("--seeds " + seeds + ": want 1 or more");
+  public Integer call() throws InterruptedException {
+    // Spark serves only to open URLs here.
+    boolean unused = spark.isOn(root);
+    if (ReplayBank.isBank(what)) {
+      if (!environment.equals("sim")) {
+        throw new EnvironmentException(
+            "--env %s: a folder is replayed in sim only; name one file, or use 'faultline carry-over'"
+                .formatted(environment));
+      }
+      List<String> failing = failOn == null ? List.of("again", "other", "unproven") : failOn;
+      return new ReplayBank(root, variant, givenSeeds == null ? BANK_SEEDS : givenSeeds, failing)
+          .replay(what, json);
     }
+    if (variant != null || failOn != null) {
+      throw new EnvironmentException(
+          "%s is for a folder of replay files, and %s is none"
+              .formatted(variant != null ? "--variant" : "--fail-on", what));
+    }
+    return replayOne();
+  }
+
+  private int seeds() {
+    return givenSeeds == null ? 1 : givenSeeds;
+  }
+
+  private int replayOne() {
     Replays.Given given = Replays.read(what);
     Replay replay = given.replay();
     List<String> notes = new ArrayList<>();
@@ -89,7 +136,7 @@ final class ReplayCommand implements Callable<Integer> {
             given.cause(),
             forms(spec),
             environment,
-            environment.equals("sim") ? 1 : seeds,
+            environment.equals("sim") ? 1 : seeds(),
             run -> {
               if (!json) {
                 root.terminal().out().print(new Results(root, false).text(run));
@@ -126,8 +173,8 @@ final class ReplayCommand implements Callable<Integer> {
     if (!environment.equals("sim")) {
       options.addAll(List.of("--env", environment));
     }
-    if (seeds > 1) {
-      options.addAll(List.of("--seeds", Integer.toString(seeds)));
+    if (seeds() > 1) {
+      options.addAll(List.of("--seeds", Integer.toString(seeds())));
     }
     return options.toArray(String[]::new);
   }
