@@ -27,6 +27,7 @@ final class Commands implements CommandLine.IFactory {
           entry(ShrinkCommand.class, ShrinkCommand::new),
           entry(ExplainCommand.class, ExplainCommand::new),
           entry(GateCommand.class, GateCommand::new),
+          entry(CampaignCommand.class, CampaignCommand::new),
           entry(Location.class, Location::new),
           entry(MergeCommand.class, MergeCommand::new),
           entry(BenchSearchCommand.class, BenchSearchCommand::new),
@@ -56,6 +57,7 @@ final class Commands implements CommandLine.IFactory {
     FIRST.put("serve", ServeCommand.class);
     FIRST.put("list", ListCommand.class);
     FIRST.put("explore", ExploreCommand.class);
+    FIRST.put("campaign", CampaignCommand.class);
     FIRST.put("merge", MergeCommand.class);
     FIRST.put("replay", ReplayCommand.class);
     FIRST.put("shrink", ShrinkCommand.class);
