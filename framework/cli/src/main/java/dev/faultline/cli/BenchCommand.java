@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       BenchSearchCommand.class,
       BenchSimCommand.class,
+      BenchShardsCommand.class,
       BenchCrashCommand.class,
       BenchRecordCommand.class,
       BenchThroughputCommand.class,

@@ -28,6 +28,7 @@ final class Commands implements CommandLine.IFactory {
           entry(ExplainCommand.class, ExplainCommand::new),
           entry(GateCommand.class, GateCommand::new),
           entry(CampaignCommand.class, CampaignCommand::new),
+          entry(BenchShardsCommand.class, BenchShardsCommand::new),
           entry(Location.class, Location::new),
           entry(MergeCommand.class, MergeCommand::new),
           entry(BenchSearchCommand.class, BenchSearchCommand::new),
