@@ -41,6 +41,17 @@ class SuiteTest {
   }
 
   @Test
+  void shardsShareADirectory() throws Exception {
+    String text = RUNS + KNOWN.formatted("2099-12-31");
+    assertThat(suite(text, Map.of(), "--shard", "1/2").out())
+        .contains("1 valid; violations: 0 new, 0 known, 0 fixed");
+    Path second = dir.resolve("out/grants-no-fencing-fenced-log-sim-pause-1");
+    assertThat(second).doesNotExist();
+    assertThat(suite(text, Map.of(), "--shard", "2/2").out()).contains("0 new, 1 known");
+    assertThat(second).exists();
+  }
+
+  @Test
   void whatIsNewFailsTheBuildAndWhatIsKnownDoesNot() throws Exception {
     Map<String, String> github =
         Map.of(

@@ -8,6 +8,7 @@ import dev.faultline.cli.suite.SuiteRun;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.IoErrors;
 import dev.faultline.harness.WholeFile;
+import dev.faultline.harness.campaign.Shard;
 import dev.faultline.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +67,14 @@ final class SuiteCommand implements Callable<Integer> {
               + "show), void, unknown; or none. Default: new,void,unknown.")
   private List<String> failOn = List.of("new", "void", "unknown");
 
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      description =
+          "Make only part I of N of the runs, so that N machines can share one --out. The "
+              + "command without --shard then reports all of them. Default: 1/1.")
+  private String shard = "1/1";
+
   @Option(names = "--json", description = "Print the results as JSON.")
   private boolean json;
 
@@ -91,10 +100,15 @@ final class SuiteCommand implements Callable<Integer> {
     if (parallel < 0) {
       throw new EnvironmentException("--parallel " + parallel + ": want 1 or more");
     }
+    Shard part = Shard.parse("--shard", shard);
+    if (part.of() > 1 && out == null) {
+      throw new EnvironmentException(
+          "--shard " + shard + ": name the directory of all shards with --out");
+    }
     SuiteFile read = SuiteFile.read(file);
     Path dir = directory(file);
     SuiteResult result;
-    try (Suite suite = new Suite(read, dir)) {
+    try (Suite suite = new Suite(read, dir, part)) {
       AtomicInteger done = new AtomicInteger();
       List<SuiteRun> runs =
           suite.run(
@@ -102,8 +116,14 @@ final class SuiteCommand implements Callable<Integer> {
               run -> tell(run, done.incrementAndGet(), suite.size()));
       result = SuiteResult.of(runs, read.known(), LocalDate.now());
     }
+    if (part.of() > 1) {
+      // A known violation may show in another shard.
+      result = new SuiteResult(result.runs(), result.known(), result.fresh(), List.of());
+    }
     SuiteText text = new SuiteText(result);
-    WholeFile.write(dir.resolve("junit.xml"), result.junit());
+    WholeFile.write(
+        dir.resolve(part.of() == 1 ? "junit.xml" : "junit-" + part.part() + ".xml"),
+        result.junit());
     GitHubActions.summary(text.markdown(), System.getenv());
     root.terminal().out().print(json ? Json.pretty(text.json()) : text.text(root.terminal()));
     if (!json) {

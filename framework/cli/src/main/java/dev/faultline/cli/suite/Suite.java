@@ -3,6 +3,7 @@ package dev.faultline.cli.suite;
 import dev.faultline.cli.suite.SuiteFile.Group;
 import dev.faultline.harness.EnvironmentException;
 import dev.faultline.harness.VirtualTime;
+import dev.faultline.harness.campaign.Shard;
 import dev.faultline.harness.plan.Catalog;
 import dev.faultline.harness.plan.Request;
 import dev.faultline.harness.run.Experiment;
@@ -39,14 +40,20 @@ public final class Suite implements AutoCloseable {
    * Plans all runs, so that a mistake in the file shows before the first one begins.
    *
    * @param dir of the suite, which may hold runs of an earlier start
+   * @param shard the part of the runs to make
    */
-  public Suite(SuiteFile file, Path dir) {
+  public Suite(SuiteFile file, Path dir, Shard shard) {
     this.dir = dir;
     try {
       file.groups().forEach(this::plan);
     } catch (RuntimeException e) {
       close();
       throw e;
+    }
+    List<Planned> all = List.copyOf(planned);
+    planned.clear();
+    for (long i = shard.part() - 1; i < all.size(); i += shard.of()) {
+      planned.add(all.get((int) i));
     }
   }
 
