@@ -2,7 +2,10 @@ package dev.faultline.spark;
 
 import dev.faultline.cli.EngineProvider;
 import dev.faultline.cli.Main;
+import dev.faultline.harness.IoErrors;
 import dev.faultline.harness.engine.Engine;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.apache.spark.SparkConf;
 import org.apache.spark.deploy.SparkHadoopUtil;
@@ -29,6 +32,15 @@ public final class SparkMain implements EngineProvider {
     if (files == null) {
       files = new HadoopProvider(SparkHadoopUtil.get().newConfiguration(new SparkConf()));
     }
-    return files.path(url);
+    Path path = files.path(url);
+    try {
+      files.checkAccess(path);
+    } catch (NoSuchFileException e) {
+      // The command makes it, or says that it is missing.
+    } catch (IOException e) {
+      // Later it would only seem not to exist.
+      throw IoErrors.about(path, "its file system cannot be used", e);
+    }
+    return path;
   }
 }

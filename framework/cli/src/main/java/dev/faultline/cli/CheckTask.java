@@ -4,10 +4,13 @@ import dev.faultline.checker.Checkers;
 import dev.faultline.cli.HistoryPaths.Item;
 import dev.faultline.cli.HistoryPaths.Kind;
 import dev.faultline.harness.EnvironmentException;
+import dev.faultline.harness.IoErrors;
 import dev.faultline.harness.engine.Task;
 import dev.faultline.json.Json;
+import java.io.IOException;
 import java.io.Serializable;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +72,7 @@ record CheckTask(CheckSettings settings, Results.Screen screen, List<Entry> entr
     List<Result> results = new ArrayList<>();
     for (Entry entry : entries) {
       Path path = paths.apply(entry.path);
-      boolean there = Files.exists(path);
+      boolean there = exists(path);
       if (there && entry.kind == Kind.UNREAD && !HistoryPaths.isKnown(path, settings.format())) {
         results.add(new Result(0, "", "{}", null, false));
         continue;
@@ -87,5 +90,17 @@ record CheckTask(CheckSettings settings, Results.Screen screen, List<Entry> entr
               true));
     }
     return results;
+  }
+
+  /** A file system that does not answer fails the task, which is then tried again. */
+  private static boolean exists(Path path) {
+    try {
+      path.getFileSystem().provider().checkAccess(path);
+      return true;
+    } catch (FileSystemException e) {
+      return !(e instanceof NoSuchFileException);
+    } catch (IOException e) {
+      throw IoErrors.about(path, "its file system cannot be used", e);
+    }
   }
 }

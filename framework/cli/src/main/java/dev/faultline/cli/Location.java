@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.harness.EnvironmentException;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -22,7 +23,7 @@ final class Location implements ITypeConverter<Path> {
 
   /** Whether a file is on a disk of this machine, or one that is mounted here. */
   static boolean isLocal(Path path) {
-    return path.getFileSystem().equals(java.nio.file.FileSystems.getDefault());
+    return path.getFileSystem().equals(FileSystems.getDefault());
   }
 
   @Override
