@@ -104,6 +104,19 @@ class ReleasedFilesTest {
     assertThat(answer.out()).contains(shown);
   }
 
+  /** Other code has other schedules, so its findings are told but not shrunk. */
+  @Test
+  void theDirectoryOfACampaignIsMerged() throws Exception {
+    Path campaign = Files.createDirectory(dir.resolve("campaign"));
+    for (String shard : List.of("shard-1-of-2.json", "shard-2-of-2.json")) {
+      Files.copy(RELEASED.resolveSibling("campaign-1").resolve(shard), campaign.resolve(shard));
+    }
+    Answer answer = faultline("merge campaign");
+    assertThat(answer.exit()).as(answer.err()).isEqualTo(1);
+    assertThat(answer.out())
+        .contains("6 schedules", "campaign f621a42f87df35d9", "(older-token): first in schedule 3");
+  }
+
   @Test
   void aProgramRunsWithoutBeingCompiledAgain() throws Exception {
     Map<String, String> path =
