@@ -28,7 +28,8 @@ final class Partition<R> implements Function1<Iterator<Task<R>>, R>, Serializabl
   public R apply(Iterator<Task<R>> tasks) {
     // Text that a task makes has its figures as the driver writes them.
     Locale.setDefault(Locale.ROOT);
-    caller.forEach(System::setProperty);
+    // In local mode this is the driver, which keeps its own.
+    caller.forEach(System.getProperties()::putIfAbsent);
     HadoopProvider files = new HadoopProvider(hadoop.value().value());
     return tasks.next().run(name -> name.startsWith("/") ? Path.of(name) : files.path(name));
   }
