@@ -107,7 +107,7 @@ class CampaignRunnerTest {
   void oneThatEndsByTimeOrFindingsEqualsOneOfAsManySchedules() {
     for (Limits limits :
         List.of(
-            new Limits(Limits.NONE, Duration.ofMillis(200), Limits.NONE),
+            new Limits(Limits.NONE, Duration.ofNanos(1), Limits.NONE),
             new Limits(5_000, null, 1))) {
       CampaignState spread = new CampaignState(PLAN, Shard.WHOLE);
       try (Engine engine = new ThreadEngine(2)) {

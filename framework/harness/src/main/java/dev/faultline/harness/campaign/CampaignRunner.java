@@ -78,7 +78,7 @@ public final class CampaignRunner {
               () ->
                   interrupted.getAsBoolean()
                       || seconds() >= end
-                      || limits.secondsLeft(seconds()) <= 0
+                      || isOutOfTime()
                       || (limits.findings() != Limits.NONE
                           && search.causesWith(known) >= limits.findings()));
       state.add(new Range(gap.from(), gap.from() + part.schedules()), part);
@@ -145,10 +145,13 @@ public final class CampaignRunner {
 
   /** The next schedules to try from a position on; null at a limit. */
   private @Nullable Range nextGap(long from) {
-    boolean spent =
-        limits.secondsLeft(seconds()) <= 0
-            || state.summary().findings().size() >= limits.findings();
+    boolean spent = isOutOfTime() || state.summary().findings().size() >= limits.findings();
     return spent ? null : state.gap(from, limits.schedules());
+  }
+
+  /** Never before a schedule was counted: a search of none would pass for one without findings. */
+  private boolean isOutOfTime() {
+    return state.summary().schedules() > 0 && limits.secondsLeft(seconds()) <= 0;
   }
 
   private void update(int pending) {
